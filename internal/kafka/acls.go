@@ -23,7 +23,6 @@ type Access struct {
 	client *Client
 	first  once[access.All]
 	isOpen once[bool]
-	may    once[bool]
 
 	mu  sync.Mutex
 	now access.All // the first reading, and what this process has changed since
@@ -134,11 +133,6 @@ func (a *Access) describe(ctx context.Context, of *access.Identity) (access.Set,
 		}
 	}
 	return acls, nil
-}
-
-// MayChange reports whether the provider's login may change ACLs.
-func (a *Access) MayChange(ctx context.Context) (bool, error) {
-	return a.may.get(func() (bool, error) { return a.client.MayAlterCluster(ctx) })
 }
 
 // IsOpen says whether clients may use what no ACL is about. Brokers do not show the value of the setting, only that it

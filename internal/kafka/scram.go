@@ -106,6 +106,8 @@ func (c *Client) alterCredential(ctx context.Context, request *kmsg.AlterUserSCR
 // MayAlterCluster reports whether the principal may change credentials and ACLs, which Kafka cannot be asked with
 // validate-only. Where brokers do not tell, the answer is yes.
 func (c *Client) MayAlterCluster(ctx context.Context) (bool, error) {
-	rights, told, err := c.rightsOnCluster(ctx)
-	return !told || rights.Grants(OperationAlter), err
+	return c.mayAlter.get(func() (bool, error) {
+		rights, told, err := c.rightsOnCluster(ctx)
+		return !told || rights.Grants(OperationAlter), err
+	})
 }

@@ -64,14 +64,8 @@ func (m *accessModel) check(ctx context.Context, s *session, asked clientChange[
 	if m != nil && m.owns() == nil || len(change.add)+len(change.take) == 0 {
 		return nil
 	}
-	if asked.asks {
-		if may, err := s.access.MayChange(ctx); err != nil {
-			return s.noAnswer(err)
-		} else if !may {
-			return s.onlyFirst([]problem.Problem{
-				problem.Errorf("", titleMayNotChange, "%s", s.settings.login().Grant(problem.Cluster, "Alter")),
-			})
-		}
+	if problems := s.checkAlter(ctx, asked.asks, titleMayNotChange); problems != nil {
+		return s.onlyFirst(problems)
 	}
 	problems = append(access.CheckMeaning(change.add), s.checkOwnRight(ctx, all, change)...)
 	if len(change.others) > 0 && !s.settings.adoptExisting {

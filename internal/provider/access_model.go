@@ -18,12 +18,12 @@ import (
 type accessModel struct {
 	accessIdentity
 	Exclusive        types.Bool `tfsdk:"exclusive"`
-	Topics           types.Map  `tfsdk:"topics"` //< types.Set of types.String, as the others
+	Topics           types.Map  `tfsdk:"topics"`
 	Groups           types.Map  `tfsdk:"groups"`
 	TransactionalIDs types.Map  `tfsdk:"transactional_ids"`
 	DelegationTokens types.Map  `tfsdk:"delegation_tokens"`
 	Users            types.Map  `tfsdk:"users"`
-	Cluster          types.Set  `tfsdk:"cluster"` //< types.String
+	Cluster          types.Set  `tfsdk:"cluster"`
 }
 
 // accessIdentity tells the access of one principal from that of another.

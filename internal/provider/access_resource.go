@@ -6,7 +6,6 @@ package provider
 import (
 	"cmp"
 	"context"
-	"slices"
 	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
@@ -187,7 +186,6 @@ func (m *accessModel) find(ctx context.Context, s *session) (found []accessModel
 			model.show(acls)
 			found = append(found, model)
 		}
-		slices.SortFunc(found, func(a, b accessModel) int { return strings.Compare(a.String(), b.String()) })
 		return found, problems
 	}
 	if all == nil {
@@ -238,8 +236,8 @@ func (m *accessModel) write(ctx context.Context, s *session, change clientChange
 	}
 	sent := newAccessChange(all, change.state, m)
 	if m != nil {
-		s.topics.beginCreate(m.owns()[0])
-	} else if s.topics.beginDelete(change.state.owns()[0]) {
+		s.clients.beginCreate(m.owns()[0])
+	} else if s.clients.beginDelete(change.state.owns()[0]) {
 		return nil // this is a replacement that has created before it deletes
 	} else if problems := s.checkOwnRight(ctx, all, sent); hasError(problems) {
 		return problems // the deletion of a replacement has no plan call that would have told
@@ -253,9 +251,3 @@ func (m *accessModel) write(ctx context.Context, s *session, change clientChange
 	s.changed(ctx, "changed the access of", cmp.Or(m, change.state).Principal.ValueString())
 	return nil
 }
-
-// parse is not used: see ImportState.
-func (m *accessModel) parse(string) bool { return false }
-
-// moveFrom takes over nothing: a kafka_acl is a part of a resource here.
-func (m *accessModel) moveFrom(string, map[string]any) bool { return false }

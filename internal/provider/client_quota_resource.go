@@ -6,7 +6,6 @@ package provider
 import (
 	"context"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -24,7 +23,7 @@ import (
 
 // clientQuotaResource manages client quotas, and finds them for terraform query.
 type clientQuotaResource struct {
-	clientResource[quotaModel, *quotaModel]
+	movableResource[quotaModel, *quotaModel]
 }
 
 func newClientQuota() *clientQuotaResource {
@@ -130,17 +129,6 @@ func (m *quotaModel) listed() []string {
 	return slices.Sorted(maps.Keys(rates))
 }
 
-// quotaIDs is NAME|TYPE, as kafka_quota writes it, or NAME|user|NAME|client-id.
-var quotaIDs = regexp.MustCompile(`^(?:(.+)\|user)?(?:(?:^|\|)(.+)\|client-id)?$|^(.+)\|ip$`)
-
-func (m *quotaModel) parse(id string) bool {
-	parts := quotaIDs.FindStringSubmatch(strings.ReplaceAll(id, "entity-default|", kafka.EveryoneElse+"|"))
-	if parts != nil {
-		m.setEntity(kafka.QuotaEntity(parts[1:]))
-	}
-	return parts != nil
-}
-
 func (m *quotaModel) owns() (things []string) {
 	if m == nil || m.User.IsUnknown() || m.ClientID.IsUnknown() || m.IP.IsUnknown() {
 		return nil
@@ -212,7 +200,7 @@ func (m *quotaModel) check(ctx context.Context, s *session, change clientChange[
 	for _, key := range m.listed() {
 		thing := rateOf(m.entity(), key)
 		if len(found) == 0 || s.settings.adoptExisting || slices.Contains(change.state.owns(), thing) ||
-			s.topics.wasRead(thing) { // tainted
+			s.clients.wasRead(thing) { // tainted
 			continue
 		}
 		if rate := found[0].rates()[key]; !rate.IsNull() && !rate.Equal(*m.rates()[key]) {
@@ -232,9 +220,7 @@ func (m *quotaModel) checkReach(ctx context.Context, s *session) []problem.Probl
 		return nil
 	}
 	all, _ := (*quotaModel)(nil).find(ctx, s) // the cluster has just answered
-	s.topics.mu.Lock()
-	defer s.topics.mu.Unlock()
-	things := slices.Collect(maps.Keys(s.topics.used)) // of this plan
+	things := s.clients.planned()
 	for _, quota := range all {
 		things = append(things, quota.owns()...)
 	}
@@ -256,12 +242,12 @@ func (m *quotaModel) checkReach(ctx context.Context, s *session) []problem.Probl
 // creates first, the deletion comes second.
 func (m *quotaModel) write(ctx context.Context, s *session, change clientChange[quotaModel]) []problem.Problem {
 	for _, thing := range m.owns() {
-		s.topics.beginCreate(thing)
+		s.clients.beginCreate(thing)
 	}
 	sent := m.change(change.state)
 	for entity, rates := range sent {
 		maps.DeleteFunc(rates, func(key string, rate *float64) bool {
-			return rate == nil && s.topics.wasCreated(rateOf(entity, key))
+			return rate == nil && s.clients.wasCreated(rateOf(entity, key))
 		})
 	}
 	if err := s.client.ChangeQuotas(ctx, sent); err != nil {

@@ -5,7 +5,6 @@ package provider
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -34,11 +33,7 @@ type clientModel[M any] interface {
 	fmt.Stringer // names it in messages
 	// identity is the part that tells the model from all others.
 	identity() any
-	// parse reads an import id, and says whether it is one.
-	parse(id string) bool
-	// moveFrom takes over what another resource had in its state, and says whether it can.
-	moveFrom(kind string, old map[string]any) bool
-	// owns lists what no other resource may have, each written with a space, so that no topic has the same name.
+	// owns lists what no other resource may have, as messages name it.
 	owns() []string
 	// find reads what the model names in the cluster; without a model, everything.
 	find(ctx context.Context, s *session) ([]M, []problem.Problem)
@@ -103,8 +98,8 @@ func (r *clientResource[M, P]) ModifyPlan(
 func (s *session) checkOwners(before, after []string) []problem.Problem {
 	const title = "Two resources for the same user or client"
 	for _, thing := range slices.Compact(slices.Sorted(slices.Values(append(before, after...)))) {
-		isReplaced := s.topics.wasCreated(thing) // by one that is created first
-		if !isReplaced && s.topics.use(thing) {
+		isReplaced := s.clients.wasCreated(thing) // by one that is created first
+		if !isReplaced && s.clients.use(thing) {
 			hint := ""
 			if s.isFirst(title) {
 				hint = "\nIf you renamed a block, module or key, add this and plan again:\n" +
@@ -118,6 +113,19 @@ func (s *session) checkOwners(before, after []string) []problem.Problem {
 		}
 	}
 	return nil
+}
+
+// checkAlter refuses a change of ACLs or credentials that the login may not make: Kafka has no dry run for them.
+func (s *session) checkAlter(ctx context.Context, asks bool, title string) []problem.Problem {
+	if !asks {
+		return nil
+	}
+	if may, err := s.client.MayAlterCluster(ctx); err != nil {
+		return []problem.Problem{connectionProblem(err, s.settings)}
+	} else if may {
+		return nil
+	}
+	return []problem.Problem{problem.Errorf("", title, "%s", s.settings.login().Grant(problem.Cluster, "Alter"))}
 }
 
 // Create makes the cluster what the plan says.
@@ -171,7 +179,7 @@ func (r *clientResource[M, P]) Read(ctx context.Context, req resource.ReadReques
 		return
 	}
 	for _, thing := range P(&state).owns() {
-		s.topics.noteRead(thing)
+		s.clients.noteRead(thing)
 	}
 	found, problems := P(&state).find(ctx, s)
 	resp.Diagnostics.Append(r.report(problems)...)
@@ -180,36 +188,6 @@ func (r *clientResource[M, P]) Read(ctx context.Context, req resource.ReadReques
 	} else if !resp.Diagnostics.HasError() {
 		resp.State.RemoveResource(ctx)
 	}
-}
-
-// ImportState imports by an id or, from Terraform 1.12 on, by an identity.
-func (r *clientResource[M, P]) ImportState(
-	ctx context.Context, req resource.ImportStateRequest, resp *resource.ImportStateResponse,
-) {
-	var model M
-	if req.ID == "" {
-		resp.Diagnostics.Append(req.Identity.Get(ctx, P(&model).identity())...)
-	} else if !P(&model).parse(req.ID) { // the id is not repeated: one of the old provider may have a password in it
-		resp.Diagnostics.AddError("Invalid import id", "A user is orders|SCRAM-SHA-512, without a password. A client "+
-			"quota is orders|user, app|client-id, orders|user|app|client-id or 10.0.0.1|ip.")
-		return
-	}
-	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
-	resp.Diagnostics.Append(resp.Identity.Set(ctx, P(&model).identity())...)
-}
-
-// MoveState takes over the state of other providers' resources. Where it sets nothing, the framework reports that.
-func (r *clientResource[M, P]) MoveState(context.Context) []resource.StateMover {
-	move := func(ctx context.Context, req resource.MoveStateRequest, resp *resource.MoveStateResponse) {
-		var model M
-		var old map[string]any
-		_ = json.Unmarshal(req.SourceRawState.JSON, &old)
-		if P(&model).moveFrom(req.SourceTypeName, old) {
-			resp.Diagnostics.Append(resp.TargetState.Set(ctx, &model)...)
-			resp.Diagnostics.Append(resp.TargetIdentity.Set(ctx, P(&model).identity())...)
-		}
-	}
-	return []resource.StateMover{{StateMover: move}}
 }
 
 // List streams all that the cluster has.

@@ -58,7 +58,7 @@ func TestMessages_OfClients(t *testing.T) {
 	check(func(m *quotaModel) { m.ProducerByteRate = types.Float64Value(1048576) })
 	check(func(m *quotaModel) { m.ProducerByteRate = types.Float64Null() })
 	check(func(m *quotaModel) { m.User = types.StringValue("User:orders") })
-	s.topics.use("producer_byte_rate of user <default>")
+	s.clients.use("producer_byte_rate of user <default>")
 	check(func(m *quotaModel) { m.User, m.ClientID = types.StringNull(), types.StringValue("app") })
 	if slices.ContainsFunc(all, func(p problem.Problem) bool { return strings.Contains(p.Detail, secret) }) {
 		t.Error("a password is in a message")

@@ -5,6 +5,8 @@ package provider
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"sync"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
@@ -64,6 +66,13 @@ func (n *nameUse) refreshes() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return len(n.read) > 0
+}
+
+// planned are the names that plan calls have used so far.
+func (n *nameUse) planned() []string {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return slices.Collect(maps.Keys(n.used))
 }
 
 func (n *nameUse) has(name string, set map[string]bool) bool {

@@ -6,7 +6,6 @@ package provider
 import (
 	"context"
 	"fmt"
-	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework-validators/int64validator"
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
@@ -25,7 +24,7 @@ import (
 
 // scramCredentialResource manages credentials of users, and finds them for terraform query.
 type scramCredentialResource struct {
-	clientResource[scramModel, *scramModel]
+	movableResource[scramModel, *scramModel]
 }
 
 func newScramCredential() *scramCredentialResource {
@@ -113,13 +112,6 @@ func (m *scramModel) String() string {
 	return fmt.Sprintf("%s (%s)", m.Username, m.Mechanism.ValueString())
 }
 
-// parse reads NAME|MECHANISM, as kafka_user_scram_credential writes it.
-func (m *scramModel) parse(id string) bool {
-	at := max(0, strings.LastIndex(id, "|"))
-	m.Username, m.Mechanism = types.StringValue(id[:at]), types.StringValue(strings.TrimPrefix(id[at:], "|"))
-	return at > 0 && strings.HasPrefix(m.Mechanism.ValueString(), "SCRAM-SHA-")
-}
-
 func (m *scramModel) owns() []string {
 	if m == nil || m.Username.IsUnknown() || m.Mechanism.IsUnknown() {
 		return nil
@@ -185,16 +177,8 @@ func (m *scramModel) check(ctx context.Context, s *session, change clientChange[
 	if p := s.settings.platform; p == reservation.MSK || p == reservation.MSKExpress || p == reservation.EventStreams {
 		return usersElsewhere()
 	}
-	if change.asks {
-		if may, err := s.client.MayAlterCluster(ctx); err != nil {
-			return s.noAnswer(err)
-		} else if !may {
-			return []problem.Problem{problem.Errorf("", titleNotChanged, "%s",
-				s.settings.login().Grant(problem.Cluster, "Alter"))}
-		}
-	}
-	if m == nil {
-		return nil
+	if problems := s.checkAlter(ctx, change.asks, titleNotChanged); problems != nil || m == nil {
+		return s.onlyFirst(problems)
 	} else if problems := change.given.checkPassword(); problems != nil {
 		return problems
 	}
@@ -214,7 +198,7 @@ func (m *scramModel) checkExisting(
 			return nil // it is the same password, or the plan shows a change
 		}
 	} else {
-		if !change.isNew || len(m.owns()) == 0 || s.topics.wasRead(m.String()) { // the last one is tainted
+		if !change.isNew || len(m.owns()) == 0 || s.clients.wasRead(m.String()) { // the last one is tainted
 			return nil
 		}
 		found, problems := m.find(ctx, s)
@@ -239,14 +223,14 @@ func (m *scramModel) write(ctx context.Context, s *session, change clientChange[
 		if problems := change.given.checkPassword(); problems != nil {
 			return problems
 		}
-		s.topics.beginCreate(m.String())
+		s.clients.beginCreate(m.String())
 		if err := s.client.SetCredential(ctx, m.credential(), change.given.password().ValueString()); err != nil {
 			return s.clientRefusal(err, titleNotChanged, "Alter")
 		}
 		s.changed(ctx, "set the password of", m.Username.ValueString())
 	}
 	if change.state == nil || m != nil && m.String() == change.state.String() ||
-		s.topics.beginDelete(change.state.String()) { // another resource has set it meanwhile
+		s.clients.beginDelete(change.state.String()) { // another resource has set it meanwhile
 		return nil
 	}
 	if err := s.client.DeleteCredential(ctx, change.state.credential()); err != nil {

@@ -30,6 +30,7 @@ type session struct {
 	applying bool          // Terraform allows deferrals; see applies
 	topics   *nameUse      // of kafkastorage_topic
 	tiers    *nameUse      // of kafkastorage_topic_tiered_storage
+	clients  *nameUse      // of access, credentials and client quotas
 	access   accessCalls   // what the calls that concern ACLs share
 	// metricNames are the names of the planned topics, by [topicconfig.MetricName].
 	metricNames sync.Map
@@ -68,6 +69,7 @@ func newSession(settings providerSettings, version string, applying bool) (*sess
 		applying: applying,
 		topics:   newNameUse(),
 		tiers:    newNameUse(),
+		clients:  newNameUse(),
 	}
 	if settings.unknown || len(settings.kafka.Servers) == 0 {
 		return s, nil
@@ -169,7 +171,9 @@ func (c *cluster) reserved(topic kafka.Topic) reservation.Reservation {
 
 // applies says that this process applies a plan. Terraform allows deferrals there, but Stacks allow them in plans too;
 // only a plan refreshes resources.
-func (s *session) applies() bool { return s.applying && !s.topics.refreshes() }
+func (s *session) applies() bool {
+	return s.applying && !s.topics.refreshes() && !s.clients.refreshes()
+}
 
 // plan records what a call plans for a topic, and returns all that is planned for it so far.
 func (s *session) plan(topic string, record func(*planned)) planned {

@@ -4,16 +4,12 @@
 package provider
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-framework/types"
-
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 )
 
 // movable are the topic resources of other providers that a moved block can turn into ours, with the attributes that
@@ -56,43 +52,4 @@ func moveTopic(ctx context.Context, req resource.MoveStateRequest, resp *resourc
 		resp.Diagnostics.Append(resp.TargetState.SetAttribute(ctx, path.Root("deletion_protection"), true)...)
 	}
 	resp.Diagnostics.Append(identify(ctx, resp.TargetIdentity, nil, types.StringValue(name))...)
-}
-
-// moveFrom keeps the password or its version, so that nothing is sent.
-func (m *scramModel) moveFrom(kind string, old map[string]any) bool {
-	prefix, movable := map[string]string{ // of some arguments
-		// https://registry.terraform.io/providers/Mongey/kafka/latest/docs/resources/user_scram_credential
-		"kafka_user_scram_credential":   "scram_",
-		"kafkastorage_scram_credential": "",
-	}[kind]
-	m.Username, m.Mechanism = oldText(old, "username"), oldText(old, prefix+"mechanism")
-	m.Password, m.PasswordWOVersion = oldText(old, "password"), oldText(old, "password_wo_version")
-	iterations, _ := old[prefix+"iterations"].(float64)
-	m.Iterations = types.Int64Value(int64(iterations))
-	return movable && !m.Username.IsNull()
-}
-
-// oldText is a text of a state; null where there is none, or an empty one.
-func oldText(old map[string]any, name string) types.String {
-	text, _ := old[name].(string)
-	return orNull(text)
-}
-
-// moveFrom keeps the rates: they tell which ones of the entity belong to the resource.
-func (m *quotaModel) moveFrom(kind string, old map[string]any) bool {
-	rates := old
-	switch kind {
-	case "kafkastorage_client_quota":
-		m.User, m.ClientID, m.IP = oldText(old, "user"), oldText(old, "client_id"), oldText(old, "ip")
-	case "kafka_quota": // https://registry.terraform.io/providers/Mongey/kafka/latest/docs/resources/quota
-		name, _ := old["entity_name"].(string)
-		m.parse(cmp.Or(name, kafka.EveryoneElse) + "|" + fmt.Sprint(old["entity_type"]))
-		rates, _ = old["config"].(map[string]any)
-	}
-	for key, into := range m.rates() {
-		if rate, isNumber := rates[key].(float64); isNumber {
-			*into = types.Float64Value(rate)
-		}
-	}
-	return m.quotaIdentity != quotaIdentity{}
 }
