@@ -82,7 +82,7 @@ func TestFunctionArguments_ErrorsNameTheAttribute(t *testing.T) {
 		`reserved_bytes({ partitions = 1 }, "kafka")`:                        `"cluster"`,
 		`reserved_bytes({ partitions = 1 }, { platform = "eventstreams" })`:  `"event_streams"`,
 		one + `"retention.bytes" = "1GiB" } }, {})`:                          `"1GiB"`,
-		one + `"retention.bytes" = 9223372036854775807 } }, {})`:             "9223372036854775807",
+		one + `"retention.bytes" = 9223372036854775808 } }, {})`:             "9223372036854775808",
 		one + `"a" = { "b" = 1 } } }, {})`:                                   `config["a"]`,
 		`segment_count(1, 0)`:                                                `"segment_bytes"`,
 		`parse_bytes("10GB")`:                                                "GiB",

@@ -108,8 +108,8 @@ func TestRealTopic_PartitionsWaitForAReassignment(t *testing.T) {
 	})
 }
 
-// What Kafka itself refuses is an error at plan. Only names that it cannot tell apart wait for the apply, because a
-// plan may delete the other topic first.
+// What Kafka itself refuses is an error at plan. A name that collides with a live one only warns, because a plan may
+// delete the other topic first.
 func TestRealTopic_KafkasOwnRulesRefuseAtPlan(t *testing.T) {
 	c := freshReal(t, realService)
 	w := on(t, plainKafka(c))
@@ -119,8 +119,9 @@ func TestRealTopic_KafkasOwnRulesRefuseAtPlan(t *testing.T) {
 		"INVALID_CONFIG")
 	w.refuse(configured(`"flush.messages" = 0`), titleRefused, "INVALID_CONFIG")
 	w.settle(topicAt("t", "stock.levels", 1, ""))
-	w.write(topicAt("t", "stock.levels", 1, "") + topicAt("u", "stock_levels", 1, ""))
-	w.apply(1).says(t, titleRefused+" create", "stock.levels")
+	w.refuse(topicAt("t", "stock.levels", 1, "")+topicAt("u", "stock_levels", 1, ""), titleCollide)
+	w.write(topicAt("u", "stock_levels", 1, ""))
+	w.plan(2).says(t, titleCollides, "existing topic: stock.levels")
 }
 
 // One replica to three and back to two, with data, a producer and a consumer at work: no record is

@@ -64,7 +64,7 @@ func TestRealView_DeletionSaysWhatIsLost(t *testing.T) {
 	w.settle(one + empty)
 	c.do(func(ctx context.Context) error { return c.client.Produce(ctx, "app-one", "a record") })
 	w.write(empty)
-	w.plan(2).says(t, `"app-one" may hold data`) // without the right to read sizes
+	w.plan(2).says(t, `"app-one" holds 1 record`) // without the right to read sizes
 	c.SetGrants(
 		t,
 		kafkatest.UserWriter,
