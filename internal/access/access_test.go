@@ -32,7 +32,7 @@ func TestText_HasOneSpellingForEachName(t *testing.T) {
 			t.Errorf("%s is %q, prefix: %t", test.text, name, prefixed)
 		}
 	}
-	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // no secret
+	random := rand.New(rand.NewPCG(1, 2))
 	for range 2000 {
 		acl := ACL{Name: "g", Prefixed: random.IntN(2) == 0}
 		for range random.IntN(4) {
@@ -75,6 +75,20 @@ func TestCheck_RefusesWhatMatchesNobody(t *testing.T) {
 	}
 }
 
+// Kafka takes every spelling of an address, and finds a client by one of them only.
+func TestCheckMeaning_WantsHostsAsKafkaWritesThem(t *testing.T) {
+	for host, cure := range map[string]string{
+		"*": "", "0.0.0.0": "", "10.0.100.1": "", "2001:db8::/32": "", "2001:db8:0:0:0:0:0:100": "",
+		"::1": `"0:0:0:0:0:0:0:1"`, "2001:0DB8::A0": `"2001:db8:0:0:0:0:0:a0"`, "::ffff:10.0.0.1": `"10.0.0.1"`,
+	} {
+		acl := ACL{Identity: Identity{Host: host}, Type: Topics, Operation: AllOf}
+		problems := fmt.Sprint(CheckMeaning(Set{acl: true}))
+		if !strings.Contains(problems, cure) || (problems == "[]") != (cure == "") {
+			t.Errorf("%s: %s", host, problems)
+		}
+	}
+}
+
 // randomSet makes ACLs that cover one topic.
 func randomSet(random *rand.Rand) Set {
 	one := func(of ...string) string { return of[random.IntN(len(of))] }
@@ -93,7 +107,7 @@ func randomSet(random *rand.Rand) Set {
 
 // The entries say for every client what the ACLs say.
 func TestWho_SaysWhatTheACLsSay(t *testing.T) {
-	random := rand.New(rand.NewPCG(3, 4)) //nolint:gosec // no secret
+	random := rand.New(rand.NewPCG(3, 4))
 	for range 3000 {
 		acls := randomSet(random)
 		entries := acls.Who(Topics)

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"maps"
 	"net/netip"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -97,6 +98,22 @@ func CheckMeaning(added Set) []problem.Problem {
 				"%q means nothing for %s. Use one of: %s.",
 				acl.Operation, acl.Type, strings.Join(Operations(acl.Type), ", "))}
 		}
+		if host := asKafkaWrites(acl.Host); host != acl.Host {
+			return []problem.Problem{problem.Errorf("host", "Invalid host",
+				"Write %q instead of %q. Kafka compares the text, so this would match nobody.", host, acl.Host)}
+		}
 	}
 	return nil
 }
+
+// asKafkaWrites is an address as InetAddress.getHostAddress has it (StandardAuthorizerData.findResult, Kafka 4.4): IPv6
+// with all of its eight groups.
+func asKafkaWrites(host string) string {
+	address, err := netip.ParseAddr(host)
+	if err != nil {
+		return host
+	}
+	return leadingZeros.ReplaceAllString(address.Unmap().StringExpanded(), "$1")
+}
+
+var leadingZeros = regexp.MustCompile(`\b0+(\w)`)

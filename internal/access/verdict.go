@@ -134,16 +134,15 @@ func (e Entry) String() string {
 }
 
 // Loses says whether a change of the cluster's own ACLs takes the right to change ACLs from a principal: on some hosts,
-// or on all. isOpen says that a cluster without such ACLs lets everybody do everything.
+// or on all. isOpen says that a cluster without such ACLs may let everybody do everything. That is not certain, so it
+// only counts for what is before.
 func Loses(before, after Set, isOpen bool, principal string) (some, all bool) {
-	may := func(cluster Set, host string) bool {
-		return len(cluster) == 0 && isOpen || cluster.Allows(principal, host, "alter")
-	}
 	kept := false
 	_, hosts := before.And(after).clients()
 	for _, host := range hosts {
-		some = some || may(before, host) && !may(after, host)
-		kept = kept || may(after, host)
+		had := isOpen && len(before) == 0 || before.Allows(principal, host, "alter")
+		has := after.Allows(principal, host, "alter")
+		some, kept = some || had && !has, kept || has
 	}
 	return some, some && !kept
 }

@@ -20,6 +20,7 @@ import (
 // accessCalls is what all calls that concern ACLs share.
 type accessCalls struct {
 	*kafka.Access
+	written sync.Map // the [access.Set] that this apply has given an [access.Identity]
 
 	mu    sync.Mutex
 	taken access.Set // by this plan, of the ACLs on the cluster itself
@@ -72,6 +73,9 @@ func (m *accessModel) check(ctx context.Context, s *session, asked clientChange[
 		problems = append(problems, problem.Errorf("exclusive", "Exclusive access would remove other ACLs",
 			"List them too, or set adopt_existing = true in the provider block to remove them:%s",
 			someOf(change.others.Sorted())))
+	} else if len(change.others) > 0 { // Terraform does not show them: they are in no state
+		problems = append(problems, problem.Warnf("exclusive", "Exclusive access removes other ACLs",
+			"To keep them, list them too:%s", someOf(change.others.Sorted())))
 	}
 	if login := s.settings.kafka.SASL; login != nil && login.Mechanism == kafka.AWSIAM {
 		problems = append(problems, s.onlyFirst([]problem.Problem{problem.Warnf("", "ACLs do not bind IAM identities",
@@ -116,8 +120,8 @@ func (s *session) checkFirst(ctx context.Context, all access.All, added access.S
 		return nil
 	}
 	return []problem.Problem{problem.Warnf("topics", "First ACL of a topic shuts others out",
-		"No ACL is about these topics, so everybody may use them (allow.everyone.if.no.acl.found). After this apply, "+
-			"only those may whom an ACL allows. The guide to access shows how to close a cluster without an "+
+		"If allow.everyone.if.no.acl.found is true on the brokers, everybody may use these topics, and after this "+
+			"apply only those whom an ACL allows. The guide to access shows how to close a cluster without an "+
 			"interruption.%s",
 		someOf(shut))}
 }
@@ -142,10 +146,10 @@ func (s *session) checkOwnRight(ctx context.Context, all access.All, change acce
 			return nil
 		}
 		lost := problem.Errorf("", "Terraform would lock itself out",
-			"%s, the login of this provider, may no longer change ACLs after this. Allow it first, in an apply of its "+
-				"own:\n  principal = %[1]q\n  cluster   = [\"alter\"]\n"+
+			"After this, no ACL lets %s, the login of this provider, change ACLs. Allow it first, in an apply of its "+
+				"own, also if it is a super user:\n  principal = %[1]q\n  cluster   = [\"alter\"]\n"+
 				"To stop managing these ACLs and keep them, use a removed block.", own)
-		if !all {
+		if reopens := isOpen && len(before.Without(taken).And(added)) == 0; !all || reopens {
 			lost.Severity = problem.Warning
 		}
 		return []problem.Problem{lost}

@@ -61,6 +61,8 @@ func TestMessages_OfAccess(t *testing.T) {
 	exclusive := accessTo("User:a", access.Topics, "read", "y")
 	exclusive.Exclusive = types.BoolValue(true)
 	all = append(all, exclusive.check(ctx, s, none)...)
+	s.settings.adoptExisting = true
+	all = append(all, exclusive.check(ctx, s, none)...)
 	s.settings.kafka.SASL = &kafka.SASL{Mechanism: kafka.AWSIAM}
 	all = append(all, (*accessModel)(nil).check(ctx, s, clientChange[accessModel]{state: own})...)
 	all = append(all, s.accessRefusal(errors.New("the cluster does not show what was added"))...)

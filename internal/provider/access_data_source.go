@@ -77,7 +77,7 @@ func (d *accessDataSource) Schema(
 				}},
 			},
 			"summary": schema.StringAttribute{
-				MarkdownDescription: "The same to read, a client on each line.", Computed: true,
+				MarkdownDescription: "`clients` as text, one on each line.", Computed: true,
 			},
 		},
 	}
@@ -104,15 +104,18 @@ func (d *accessDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	}
 	model.Clients = []accessClientModel{}
 	var lines []string
-	for _, client := range all.Covering(kind, name.ValueString()).Who(kind) {
+	covering := all.Covering(kind, name.ValueString())
+	for _, client := range covering.Who(kind) {
 		model.Clients = append(model.Clients, accessClientModel{
 			Principal: types.StringValue(client.Principal), Host: types.StringValue(client.Host),
 			Operations: texts(client.Operations), Names: texts(client.Names),
 		})
 		lines = append(lines, client.String())
 	}
-	if lines == nil {
+	if len(covering) == 0 {
 		lines = []string{"No ACL is about " + name.String() + "."}
+	} else if lines == nil {
+		lines = []string{"The ACLs about " + name.String() + " allow nobody anything."}
 	}
 	model.Summary = types.StringValue(strings.Join(lines, "\n"))
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)

@@ -28,7 +28,7 @@ func TestRealAccess_DataSourceSaysWhatTheClusterDoes(t *testing.T) {
 		c.create(kafkatest.RealTopic{Name: topic, Partitions: 1})
 	}
 	w := on(t, c.as(kafkatest.UserRoot, ""))
-	random := rand.New(rand.NewPCG(5, 6)) //nolint:gosec // no secret
+	random := rand.New(rand.NewPCG(5, 6))
 	for range 4 {
 		configuration := ""
 		for i, identity := range []string{

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
 	"github.com/hashicorp/terraform-plugin-framework/list"
+	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
 	"github.com/hashicorp/terraform-plugin-framework/resource/identityschema"
 	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
@@ -115,19 +116,24 @@ func (r *accessResource) ValidateConfig(
 	}
 	var problems []problem.Problem
 	config.entries(func(kind access.Type, operation string, name types.String) {
-		problems = append(problems, access.CheckOperation(kind, operation)...)
-		if kind != access.Cluster && !name.IsUnknown() {
+		if kind == access.Cluster {
+			problems = append(problems, access.CheckOperation(kind, operation)...)
+		} else if !name.IsUnknown() {
 			problems = append(problems, access.CheckName(kind, name.ValueString())...)
 		}
 	})
+	for kind, list := range config.lists() {
+		for operation := range list.Elements() { // also where it has no names
+			problems = append(problems, access.CheckOperation(kind, operation)...)
+		}
+	}
 	if !config.Principal.IsUnknown() {
 		problems = append(problems, access.CheckPrincipal(config.Principal.ValueString())...)
 	}
 	if !config.Host.IsUnknown() && !config.Host.IsNull() {
 		problems = append(problems, access.CheckHost(config.Host.ValueString())...)
 	}
-	r.session = &session{} // Terraform validates without a provider
-	resp.Diagnostics.Append(r.report(problems)...)
+	resp.Diagnostics.Append(new(session).report(problems, path.Root)...) // Terraform validates without a provider
 }
 
 // ModifyPlan checks a change, and shows no difference between lists that mean the same.
@@ -236,9 +242,12 @@ func (m *accessModel) write(ctx context.Context, s *session, change clientChange
 	}
 	sent := newAccessChange(all, change.state, m)
 	if m != nil {
+		listed, _ := m.acls()
+		s.access.written.Store(m.whom(), listed)
 		s.clients.beginCreate(m.owns()[0])
-	} else if s.clients.beginDelete(change.state.owns()[0]) {
-		return nil // this is a replacement that has created before it deletes
+	} else if written, isReplaced := s.access.written.Load(change.state.whom()); isReplaced {
+		kept, _ := written.(access.Set) // by a replacement that creates before it deletes
+		sent.take = sent.take.Without(kept)
 	} else if problems := s.checkOwnRight(ctx, all, sent); hasError(problems) {
 		return problems // the deletion of a replacement has no plan call that would have told
 	}

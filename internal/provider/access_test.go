@@ -59,6 +59,8 @@ func TestAccess_IsAdditiveUnlessExclusive(t *testing.T) {
 	exclusive := accessOf("t", "User:app", "exclusive = true\n  topics = { read = [\"a2\", \"shared\"] }")
 	one.refuse(exclusive, "Exclusive access would remove other ACLs", "allow User:app from *: read topics b")
 	one.head = providerBlock(fake.Bootstrap(), "adopt_existing = true")
+	one.write(exclusive)
+	one.plan(2).says(t, "Exclusive access removes other ACLs", "read topics b")
 	one.settle(exclusive)
 	reads(t, fake, "a2", "shared")
 	two.plan(2).says(t, `+ "b"`)
@@ -98,6 +100,15 @@ func TestAccess_IsCheckedAtPlan(t *testing.T) {
 		},
 		"own right, in an open cluster": {
 			cluster: open, after: accessOf("t", "User:a", `cluster = ["describe"]`), code: 1, says: "User:ANONYMOUS",
+		},
+		"own right, in two parts of an open cluster": {
+			cluster: open, before: own + everything, code: 1, says: lockedOut,
+		},
+		"own right, in a cluster that opens again": {
+			cluster: open, before: own, code: 2, says: "Warning: " + lockedOut,
+		},
+		"no operation, and no names": {
+			after: accessOf("t", "User:a", `topics = { raed = [] }`), code: 1, says: "is no operation",
 		},
 		"first ACL":                 {cluster: open, after: reader, code: 2, says: first},
 		"first ACL, closed cluster": {after: reader, code: 2},
@@ -160,14 +171,25 @@ func TestAccess_AddsBeforeItTakesAway(t *testing.T) {
 	hasACLs(t, fake, "User:a 10.0.0.1 ALLOW READ TOPIC PREFIXED x", "User:a 10.0.0.1 ALLOW READ TOPIC LITERAL y")
 }
 
+// A replacement that creates first keeps what both list, and leaves nothing else behind.
+func TestAccess_IsReplacedWithoutOrphans(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	w := on(t, plainKafka(fake))
+	w.settle(accessOf("t", "User:app", `topics = { read = ["old", "kept"] }`))
+	w.write(accessOf("t", "User:app", createFirst+"\n"+`topics = { read = ["kept", "new"] }`))
+	w.apply(0, "-replace="+accessT)
+	reads(t, fake, "kept", "new")
+}
+
 // terraform query finds each principal with its host and permission, and the result imports by its identity.
 func TestAccessList_FindsWhatCanBeImported(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := on(t, plainKafka(fake))
 	w.settle(accessOf("a", "User:a", `topics = { read = ["x"] }`) +
-		accessOf("b", "User:CN=b|c", "host = \"::1\"\n  permission = \"deny\"\n  cluster = [\"all\"]"))
+		accessOf("b", "User:CN=b|c", "host = \"10.0.0.1\"\n  permission = \"deny\"\n  cluster = [\"all\"]"))
 	got, said := listed(t, fake, "kafkastorage_access", 0, nil)
-	if !slices.Equal(got, []string{"User:CN=b|c|::1|deny", "User:a"}) || said > 0 {
+	if !slices.Equal(got, []string{"User:CN=b|c|10.0.0.1|deny", "User:a"}) || said > 0 {
 		t.Error(got, said)
 	}
 	for address, id := range map[string]string{"kafkastorage_access.a": "User:a", "kafkastorage_access.b": got[0]} {
@@ -230,14 +252,17 @@ func TestDocs_AccessSummary(t *testing.T) {
 	t.Parallel()
 	w := on(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
 	page := docs("data-sources/access.md")
+	denied := accessOf("intern", "User:intern", "permission = \"deny\"\n  topics = { all = [\"orders.created\"] }")
 	acls := accessOf("everybody", "User:*", `topics = { describe = ["*"] }`) +
-		accessOf("billing", "User:billing", `topics = { read = ["orders.*"] }`) +
-		accessOf("intern", "User:intern", "permission = \"deny\"\n  topics = { all = [\"orders.created\"] }")
+		accessOf("billing", "User:billing", `topics = { read = ["orders.*"] }`) + denied
 	w.settle(acls)
 	w.write(acls + blocksOf(page, "terraform")[0])
 	if got := w.outputs()["access_to_orders"]; got != strings.TrimSpace(blocksOf(page, "text")[0]) {
 		t.Errorf("the page does not show:\n%s", got)
 	}
+	w.settle(denied)
+	w.write(denied + blocksOf(page, "terraform")[0])
+	w.plan(2).says(t, "allow nobody anything")
 }
 
 // One error is enough for a cluster without an authorizer, however many resources there are.
