@@ -182,8 +182,13 @@ func IsThrottled(err error) bool {
 // IsUnanswered reports whether a question got no verdict: the cluster does not know the
 // request, or answered that it cannot tell now.
 func IsUnanswered(err error) bool {
+	return IsTooOld(err) || isRetriable(err)
+}
+
+// IsTooOld reports whether the cluster does not know a request, or its version.
+func IsTooOld(err error) bool {
 	var unsupported *UnsupportedError
-	return errors.As(err, &unsupported) || errors.Is(err, kerr.UnsupportedVersion) || isRetriable(err)
+	return errors.As(err, &unsupported) || errors.Is(err, kerr.UnsupportedVersion)
 }
 
 // IsUndecided reports whether the cluster answered without knowing whether it has done, or

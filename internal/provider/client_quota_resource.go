@@ -200,7 +200,7 @@ func (m *quotaModel) check(ctx context.Context, s *session, change clientChange[
 	for _, key := range m.listed() {
 		thing := rateOf(m.entity(), key)
 		if len(found) == 0 || s.settings.adoptExisting || slices.Contains(change.state.owns(), thing) ||
-			s.clients.wasRead(thing) { // tainted
+			s.clients.isManaged(thing) {
 			continue
 		}
 		if rate := found[0].rates()[key]; !rate.IsNull() && !rate.Equal(*m.rates()[key]) {
@@ -216,7 +216,7 @@ func (m *quotaModel) check(ctx context.Context, s *session, change clientChange[
 // other users takes every client (Kafka documentation, Design, Quotas).
 func (m *quotaModel) checkReach(ctx context.Context, s *session) []problem.Problem {
 	others := kafka.QuotaEntity{kafka.EveryoneElse}
-	if m.entity() != others && (m.ClientID.IsNull() || !m.User.IsNull()) {
+	if s.applies() || m.entity() != others && (m.ClientID.IsNull() || !m.User.IsNull()) {
 		return nil
 	}
 	all, _ := (*quotaModel)(nil).find(ctx, s) // the cluster has just answered
@@ -247,7 +247,7 @@ func (m *quotaModel) write(ctx context.Context, s *session, change clientChange[
 	sent := m.change(change.state)
 	for entity, rates := range sent {
 		maps.DeleteFunc(rates, func(key string, rate *float64) bool {
-			return rate == nil && s.clients.wasCreated(rateOf(entity, key))
+			return rate == nil && s.clients.beginDelete(rateOf(entity, key))
 		})
 	}
 	if err := s.client.ChangeQuotas(ctx, sent); err != nil {

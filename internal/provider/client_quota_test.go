@@ -73,6 +73,8 @@ func TestClientQuota_Refusals(t *testing.T) {
 	w.apply(0)
 	other := clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 2000")
 	w.refuse(other, titleQuotaExists, "1000", "adopt_existing")
+	w.write(later("l", "2000") + clientQuota("a", "user = \"orders\"\n  producer_byte_rate = terraform_data.l.output"))
+	w.apply(1).says(t, titleQuotaExists)
 	w.settle(a) // the same value is taken over
 
 	client := clientQuota("c", "client_id = \"app\"\n  producer_byte_rate = 1000")
@@ -83,6 +85,9 @@ func TestClientQuota_Refusals(t *testing.T) {
 	w.plan(2).says(t, titleDeadQuota)
 	w.apply(0)
 	w.plan(0).silent(t, "Warning")
+
+	fake.Fail(t, kafkatest.Fault{Request: "DescribeClientQuotas", Code: "UNSUPPORTED_VERSION"})
+	w.plan(1).says(t, "Client quotas cannot be read", "a later Kafka")
 }
 
 // An import takes an entity over by the ids of kafka_quota and by our own, with all of its rates.

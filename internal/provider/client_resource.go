@@ -88,8 +88,12 @@ func (r *clientResource[M, P]) ModifyPlan(
 		resp.Diagnostics.Append(s.unreachableOnce(err)...)
 		return
 	}
-	change.asks, change.isNew = !s.applies() && s.asksCluster(c), !s.applies() && !replaced
-	resp.Diagnostics.Append(r.report(P(model).check(ctx, s, change))...)
+	change.asks, change.isNew = !s.applies() && s.asksCluster(c), !replaced
+	problems := P(model).check(ctx, s, change)
+	if !change.asks {
+		problems = append(problems, s.notValidated(nil)...)
+	}
+	resp.Diagnostics.Append(r.report(problems)...)
 }
 
 // checkOwners refuses a plan in which two resources have the same thing, such as a credential or a rate of a client
@@ -102,14 +106,11 @@ func (s *session) checkOwners(before, after []string) []problem.Problem {
 		if !isReplaced && s.clients.use(thing) {
 			hint := ""
 			if s.isFirst(title) {
-				hint = "\nIf you renamed a block, module or key, add this and plan again:\n" +
-					"  moved {\n    from = OLD_ADDRESS\n    to   = NEW_ADDRESS\n  }\n" +
-					"If two resources changed places, use terraform state mv.\n" +
-					"To destroy everything: terraform destroy -refresh=false"
+				hint = howToMove
 			}
 			return []problem.Problem{problem.Errorf("", title,
-				"%s: another resource of this plan has it too, so one could delete what the other sets.%s",
-				thing, hint)}
+				"%s: another resource of this plan has it too, so one could delete what the other sets.\n"+
+					"If its block, module or key was renamed, add a moved block and plan again.%s", thing, hint)}
 		}
 	}
 	return nil
@@ -220,26 +221,18 @@ func (r *clientResource[M, P]) List(ctx context.Context, req list.ListRequest, s
 	}
 }
 
-// usersElsewhere is said of clusters whose users are not Kafka's own: Amazon MSK Developer Guide, Sign-in credentials
-// authentication with AWS Secrets Manager; IBM Cloud Docs, Connecting to Event Streams.
-func usersElsewhere() []problem.Problem {
-	return []problem.Problem{problem.Errorf("", "Users are not managed through Kafka here",
-		"Amazon MSK has them in AWS Secrets Manager (aws_msk_scram_secret_association), and Event Streams in IBM "+
-			"Cloud (ibm_resource_key). A cluster of your own needs Kafka 2.7 or later, or with KRaft 3.5.")}
-}
-
 // clientRefusal is what the cluster answered to a request that needs a right on it; nothing where err is nil.
 func (s *session) clientRefusal(err error, title, operation string) []problem.Problem {
 	var answer *kafka.Error
-	var unsupported *kafka.UnsupportedError
 	switch {
 	case err == nil:
 		return nil
-	case errors.As(err, &unsupported), errors.As(err, &answer) && answer.Code == "UNSUPPORTED_VERSION":
-		return usersElsewhere()
+	case kafka.IsTooOld(err):
+		return []problem.Problem{problem.Errorf("", title,
+			"Use the service's API, or a later Kafka: %s", sentence(err))}
 	case kafka.IsAuthorization(err):
 		return []problem.Problem{problem.Errorf("", title, "%s", s.settings.login().Grant(problem.Cluster, operation))}
-	case answer != nil:
+	case errors.As(err, &answer):
 		return []problem.Problem{problem.Errorf("", title, "%s", quote(answer))}
 	}
 	return s.noAnswer(err)

@@ -61,6 +61,9 @@ func (n *nameUse) wasRead(name string) bool { return n.has(name, n.read) }
 
 func (n *nameUse) wasCreated(name string) bool { return n.has(name, n.created) }
 
+// isManaged says that a name is the state's: it was refreshed, as a tainted one is, or this apply has deleted it.
+func (n *nameUse) isManaged(name string) bool { return n.wasRead(name) || n.has(name, n.deleted) }
+
 // refreshes says that Terraform has refreshed a resource in this process.
 func (n *nameUse) refreshes() bool {
 	n.mu.Lock()
@@ -108,15 +111,17 @@ func (s *session) checkNames(n *nameUse, what, before, after string) []problem.P
 	return nil
 }
 
+const howToMove = "\n  moved {\n    from = OLD_ADDRESS\n    to   = NEW_ADDRESS\n  }\n" +
+	"If elements of a list moved up, or two resources changed places, use terraform state mv.\n" +
+	"To destroy everything: terraform destroy -refresh=false"
+
 // usedTwice is a name that would have two resources.
 func (s *session) usedTwice(what, name string) []problem.Problem {
 	found := problem.Errorf("name", "Topic is planned at two addresses",
 		"One resource could delete the %s %q, which another one keeps.\n"+
 			"If its block, module or key was renamed, add a moved block and plan again.", what, name)
 	if s.isFirst(found.Title) {
-		found.Detail += "\n  moved {\n    from = OLD_ADDRESS\n    to   = NEW_ADDRESS\n  }\n" +
-			"If elements of a list moved up, or two topics changed places, use terraform state mv.\n" +
-			"To destroy everything: terraform destroy -refresh=false"
+		found.Detail += howToMove
 	}
 	return []problem.Problem{found}
 }

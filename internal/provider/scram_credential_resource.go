@@ -6,6 +6,7 @@ package provider
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework-validators/int64validator"
 	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
@@ -140,7 +141,7 @@ func (m *scramModel) find(ctx context.Context, s *session) ([]scramModel, []prob
 			found = append(found, model)
 		}
 	}
-	return found, s.clientRefusal(err, "Users cannot be read", "Describe")
+	return found, s.userRefusal(err, "Users cannot be read", "Describe")
 }
 
 // password is the one of a configuration; null where it has none.
@@ -187,29 +188,37 @@ func (m *scramModel) check(ctx context.Context, s *session, change clientChange[
 
 const titleNotChanged = "Kafka refuses to change the user"
 
+// literal keeps Terraform from reading a quoted text as a template.
+var literal = strings.NewReplacer("${", "$${", "%{", "%%{")
+
 // checkExisting refuses to replace the password of somebody else's user, and says where a plan does not show that it
 // replaces one: Kafka tells nobody whether it is the same.
 func (m *scramModel) checkExisting(
 	ctx context.Context, s *session, change clientChange[scramModel],
 ) []problem.Problem {
-	if change.state != nil && m.String() == change.state.String() {
+	switch {
+	case m.owns() == nil:
+		return []problem.Problem{problem.Warnf("username", "User is not known until apply",
+			"If a user of that name exists, a new resource replaces its password. To have that checked, apply what "+
+				"the name depends on first, with -target.")}
+	case change.state != nil && m.String() == change.state.String():
 		version := change.state.PasswordWOVersion
 		if !change.state.Password.IsNull() || !version.IsNull() && !version.Equal(m.PasswordWOVersion) {
 			return nil // it is the same password, or the plan shows a change
 		}
-	} else {
-		if !change.isNew || len(m.owns()) == 0 || s.clients.wasRead(m.String()) { // the last one is tainted
-			return nil
-		}
-		found, problems := m.find(ctx, s)
-		if len(found) == 0 {
+	case !change.isNew || s.clients.isManaged(m.String()):
+		return nil
+	default:
+		// In an apply, a replacement that creates first looks like any new resource.
+		mayBeOwn := s.applies() && change.state == nil
+		if found, problems := m.find(ctx, s); len(found) == 0 {
 			return problems
-		} else if !s.settings.adoptExisting {
+		} else if !s.settings.adoptExisting && !mayBeOwn {
 			return []problem.Problem{problem.Errorf("", "User exists already",
 				"%s is in the cluster, and Kafka would replace the password. To manage it here, import it:\n"+
-					"  import {\n    to = ADDRESS\n    id = \"%s|%s\"\n  }\n"+
+					"  import {\n    to = ADDRESS\n    id = %q\n  }\n"+
 					"Or set adopt_existing = true in the provider block.",
-				m, m.Username.ValueString(), m.Mechanism.ValueString())}
+				m, literal.Replace(m.Username.ValueString()+"|"+m.Mechanism.ValueString()))}
 		}
 	}
 	return []problem.Problem{problem.Warnf("username", "Password of an existing user is set",
@@ -225,7 +234,7 @@ func (m *scramModel) write(ctx context.Context, s *session, change clientChange[
 		}
 		s.clients.beginCreate(m.String())
 		if err := s.client.SetCredential(ctx, m.credential(), change.given.password().ValueString()); err != nil {
-			return s.clientRefusal(err, titleNotChanged, "Alter")
+			return s.userRefusal(err, titleNotChanged, "Alter")
 		}
 		s.changed(ctx, "set the password of", m.Username.ValueString())
 	}
@@ -234,8 +243,23 @@ func (m *scramModel) write(ctx context.Context, s *session, change clientChange[
 		return nil
 	}
 	if err := s.client.DeleteCredential(ctx, change.state.credential()); err != nil {
-		return s.clientRefusal(err, titleNotChanged, "Alter")
+		return s.userRefusal(err, titleNotChanged, "Alter")
 	}
 	s.changed(ctx, "deleted the password of", change.state.Username.ValueString())
 	return nil
+}
+
+// usersElsewhere is said of clusters whose users are not Kafka's own: Amazon MSK Developer Guide, Sign-in credentials
+// authentication with AWS Secrets Manager; IBM Cloud Docs, Connecting to Event Streams.
+func usersElsewhere() []problem.Problem {
+	return []problem.Problem{problem.Errorf("", "Users are not managed through Kafka here",
+		"Amazon MSK has them in AWS Secrets Manager (aws_msk_scram_secret_association), and Event Streams in IBM "+
+			"Cloud (ibm_resource_key). A cluster of your own needs Kafka 2.7 or later, or with KRaft 3.5.")}
+}
+
+func (s *session) userRefusal(err error, title, operation string) []problem.Problem {
+	if kafka.IsTooOld(err) {
+		return usersElsewhere()
+	}
+	return s.clientRefusal(err, title, operation)
 }

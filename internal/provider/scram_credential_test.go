@@ -134,6 +134,19 @@ func TestScramCredential_Refusals(t *testing.T) {
 	w.refuse(a+b+user("c", "new", "512", written(secret, 1)), titleElsewhere, "AWS Secrets Manager")
 }
 
+// Nobody's password is replaced in silence, also where the plan does not know the name.
+func TestScramCredential_OfSomebodyElse(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	const name, password = `corp\"$${x}`, `password = "a-secret"`
+	on(t, plainKafka(fake)).settle(user("a", name, "512", password))
+	w := on(t, plainKafka(fake))
+	w.refuse(user("a", name, "512", password), titleUserExists, `id = "corp\\\"$${x}|SCRAM-SHA-512"`)
+	w.settle(user("a", "own", "512", password))
+	w.write(later("l", fmt.Sprintf("%q", name)) + user("a", "${terraform_data.l.output}", "512", password))
+	w.apply(1).says(t, "User is not known until apply", titleUserExists)
+}
+
 // A password that Terraform does not store is in no file, plan or log; one that it stores is in no log.
 func TestScramCredential_KeepsPasswordsSecret(t *testing.T) {
 	t.Parallel()
