@@ -95,6 +95,23 @@ func (c *Cluster) CheckLoss(name string, stored quota.Stored, offsets []quota.Of
 		"%q %s. To protect topics, set deletion_protection = true.", name, holds.held())}
 }
 
+// deleting are the settings by which Kafka deletes records.
+var deleting = []string{
+	topicconfig.CleanupPolicy, topicconfig.RetentionMs, topicconfig.RetentionBytes, topicconfig.RemoteStorageEnable,
+}
+
+// CheckUndecided warns of such a setting whose value is not known yet: in the apply, a warning comes too late.
+func (c Change) CheckUndecided() []problem.Problem {
+	for _, key := range append([]string{"config"}, deleting...) {
+		if c.After.Unknown[key] {
+			return []problem.Problem{problem.Warnf(key, "Records may be deleted",
+				"%q: %s is not known yet. To see what Kafka deletes, apply what it depends on first, with -target.",
+				c.After.Name, key)}
+		}
+	}
+	return nil
+}
+
 // CheckAdopted names the settings that a topic loses when it is taken over.
 func (c *Cluster) CheckAdopted(change Change) []problem.Problem {
 	var lines []string
@@ -218,9 +235,7 @@ func (l Loss) partition(size, record *big.Rat, at *quota.Offsets) (holds, lost v
 // settings are what makes Kafka delete, the first one's key, and how to keep the records.
 func (l Loss) settings() (at, causes, cure string) {
 	var with, keep []string
-	for _, key := range []string{
-		topicconfig.CleanupPolicy, topicconfig.RetentionMs, topicconfig.RetentionBytes, topicconfig.RemoteStorageEnable,
-	} {
+	for _, key := range deleting {
 		before := l.live.Settings[key]
 		if topicconfig.Equal(key, before, l.after.Settings[key]) ||
 			key == topicconfig.RetentionMs && l.ms == (retention.Limit{}) ||

@@ -73,6 +73,7 @@ func TestMessages_OfPlans(t *testing.T) {
 	}
 	loses("orders", "retention.ms=86400000", 0)
 	loses("orders", "cleanup.policy=compact,delete retention.ms=86400000", 0)
+	one(plan.Change{After: plan.Topic{Name: "orders", Unknown: map[string]bool{"config": true}}}.CheckUndecided())
 	loses("tiered", "remote.storage.enable=false", 500)
 	c.Platform = reservation.EventStreams
 	one(c.CheckTiers("orders", c.Topics["orders"], nil, plan.Tiers{}))

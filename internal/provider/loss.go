@@ -31,6 +31,9 @@ func (s *session) checkRecords(ctx context.Context, c *cluster, change plan.Chan
 		return nil
 	}
 	problems := s.checkSettings(ctx, c, change.After.Name, c.Result(change))
+	if undecided := change.CheckUndecided(); undecided != nil && s.checkLoss(ctx, c, change.After.Name) != nil {
+		problems = append(problems, undecided...)
+	}
 	if adopts {
 		problems = append(problems, c.CheckAdopted(change)...)
 	}
