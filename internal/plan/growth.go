@@ -123,6 +123,11 @@ func (e extent) total(bytes *big.Rat) *big.Rat {
 	return product(bytes, product(e.partitions, e.replicas))
 }
 
+// isHeldAt says that a topic of this size has reached its size limit.
+func (e extent) isHeldAt(size int64) bool {
+	return e.least != nil && rat(size).Cmp(e.total(e.least)) >= 0
+}
+
 // settlesAt is what a topic becomes at a steady rate; nil where nothing limits it. Data within the time limit is there,
 // and on average half of each segment that is being written is older.
 func (e extent) settlesAt(bytesPerSecond int64) *big.Rat {
@@ -200,8 +205,7 @@ func (c *Cluster) outlook(name string, planned State) outlook {
 	if isAbove(before.window, after.window) { // that is deleted before replicas are added
 		will.bytes = least(will.bytes, settled)
 	}
-	isHeld := before.least != nil && size.Cmp(before.total(before.least)) >= 0 // by its size limit
-	if isHeld && isAbove(after.partitions, before.partitions) {
+	if before.isHeldAt(c.measured.sizes[name]) && isAbove(after.partitions, before.partitions) {
 		spread := new(big.Rat).Quo(product(will.bytes, after.partitions), before.partitions)
 		will.bytes = larger(will.bytes, least(spread, settled))
 	}

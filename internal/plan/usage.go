@@ -33,6 +33,7 @@ func (c *Cluster) Usage(name string, stored quota.Stored, partitions []quota.Off
 	if !known || compacts(live) || int64(len(partitions)) < max(live.Partitions, 1) {
 		return usage
 	}
+	limits := extentOf(live)
 	var local, remote int64 // records
 	perMs := new(big.Rat)   // records too
 	wasWritten, isYoung := false, false
@@ -45,7 +46,9 @@ func (c *Cluster) Usage(name string, stored quota.Stored, partitions []quota.Off
 		wasWritten = wasWritten || p.End > 0
 		isYoung = isYoung || p.Start == 0 && p.Recent == 0 && p.End > 0 && p.RecentAgeMs < daySeconds*1000
 		period := int64(quota.RecentMs)
-		if p.Recent == p.Start { // there is nothing older
+		if p.Recent == p.Start && p.Start > 0 {
+			period = max(p.RecentAgeMs, limits.shortestSpan(size))
+		} else if p.Recent == p.Start { // there never was anything older
 			period = max(p.RecentAgeMs, hourMs)
 		}
 		perMs.Add(perMs, big.NewRat(p.End-p.Recent, period))
@@ -59,13 +62,22 @@ func (c *Cluster) Usage(name string, stored quota.Stored, partitions []quota.Off
 	usage.RemoteBytes = rounded(bytes(rat(remote)))
 	usage.BytesPerSecond = rounded(product(bytes(perMs), rat(1000)))
 	usage.Steady = wasWritten && !isYoung && usage.BytesPerSecond != nil
-	if limits := extentOf(live); usage.BytesPerSecond != nil {
+	if usage.BytesPerSecond != nil {
 		usage.SettlesAtBytes = rounded(limits.settlesAt(*usage.BytesPerSecond))
 		if limits.window == nil && *usage.BytesPerSecond == 0 {
 			usage.SettlesAtBytes = &size
 		}
 	}
 	return usage
+}
+
+// shortestSpan is the least time, in milliseconds, that the records of a topic of this size stand for: an hour, so that
+// a burst is not taken for the rate, unless the topic's limits keep less than that.
+func (e extent) shortestSpan(size int64) int64 {
+	if e.isHeldAt(size) {
+		return hourMs / 60
+	}
+	return max(hourMs/60, roundUp(least(e.window, rat(hourMs))))
 }
 
 // rounded is nil for what is not known.

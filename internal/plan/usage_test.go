@@ -24,6 +24,7 @@ func TestUsage(t *testing.T) {
 	}
 	sized := topicconfig.Settings{"retention.bytes": "1000", "segment.bytes": "24"}.Over(keep("-1"))
 	type offsets = []quota.Offsets
+	tenMinutes := offsets{{Start: 9, LocalStart: 9, RemoteEnd: 9, Recent: 9, RecentAgeMs: hour / 6, End: 18}}
 	const unknown, young = -1, "a minute old, with segments that are full sooner"
 	for name, tt := range map[string]struct {
 		settings              topicconfig.Settings
@@ -44,6 +45,9 @@ func TestUsage(t *testing.T) {
 			offsets{{Recent: 250, RecentAgeMs: week, End: 750}, {Recent: 250, RecentAgeMs: 9 * week, End: 250}},
 			0, 500, 2 * 3 * 1024,
 		},
+		"kept for ten minutes":      {keep("600000"), tenMinutes, 0, 1_008_000, 3 * (stored + 1<<29)},
+		"full in ten minutes":       {sized, tenMinutes, 0, 1_008_000, 3 * 1024},
+		"ten minutes after a pause": {keep("82800000"), tenMinutes, 0, 168_000, 3 * (168_000*23*3600 + 1<<29)},
 		"tiered": {
 			keep("82800000"),
 			offsets{{LocalStart: 3000, RemoteEnd: 3500, Recent: 2000, RecentAgeMs: week, End: 4000}},
