@@ -23,6 +23,7 @@ type history struct {
 	wrote   atomic.Bool
 	deleted sync.Map // names of topics
 	created sync.Map // ids of topics, by name
+	grown   sync.Map // numbers of partitions, by name
 }
 
 // Exists reports whether a topic of that name was there when this process first read the cluster, readable
@@ -211,13 +212,22 @@ func (c *Client) SetPartitions(ctx context.Context, name string, total int64) er
 
 // awaitPartitions waits until metadata shows the topic with so many partitions.
 func (c *Client) awaitPartitions(ctx context.Context, name string, partitions int64) (topic Topic, err error) {
+	c.grown.Store(name, partitions)
 	err = c.retry(ctx, func() error {
-		topic, err = c.lookup(ctx, name)
-		if err == nil && topic.Partitions < partitions {
-			err = errors.New("metadata does not show all partitions yet")
-		}
+		topic, err = c.lookupWhole(ctx, name)
 		return unlessRefused(err)
 	})
+	return topic, err
+}
+
+// lookupWhole reads a topic with all partitions that this process has given it. Each request may go to another broker,
+// so one answer that has them says nothing about the next.
+func (c *Client) lookupWhole(ctx context.Context, name string) (Topic, error) {
+	topic, err := c.lookup(ctx, name)
+	grown, _ := c.grown.Load(name)
+	if partitions, _ := grown.(int64); err == nil && topic.Partitions < partitions {
+		err = errors.New("metadata does not show all partitions yet")
+	}
 	return topic, err
 }
 

@@ -138,7 +138,7 @@ func (c *Client) awaitReplicas(
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
 	defer cancel()
 	err = c.retry(ctx, func() error {
-		if topic, err = c.lookup(ctx, name); err != nil {
+		if topic, err = c.lookupWhole(ctx, name); err != nil {
 			return unlessRefused(err)
 		}
 		for _, partition := range topic.Assignments {

@@ -62,6 +62,20 @@ func TestSetReplicationFactor_MovesAndWaits(t *testing.T) {
 	}
 }
 
+// One broker shows a partition that was just added, and the next one may not.
+func TestSetReplicationFactor_IncludesPartitionsJustAdded(t *testing.T) {
+	fake, moves := movable(t)
+	client, ctx := connect(t, fake, 10*time.Second), deadline(t, 30*time.Second)
+	if err := client.SetPartitions(ctx, "t", 3); err != nil {
+		t.Fatal(err)
+	}
+	moves.Place("t", 2, 2)
+	moves.Lag(2)
+	if err := client.SetReplicationFactor(ctx, "t", 2); err != nil || len(moves.Replicas("t", 2)) != 2 {
+		t.Errorf("replicas %v: %v", moves.Replicas("t", 2), err)
+	}
+}
+
 // A move to the wanted number that is under way is joined, and only what does not
 // move yet is started; a move to another number is somebody else's and stays as it is.
 func TestSetReplicationFactor_JoinsItsOwnAndLeavesOthersAlone(t *testing.T) {

@@ -28,6 +28,7 @@ type FakeMoves struct {
 	mu     sync.Mutex
 	placed map[fakePartition]*fakeReplicas
 	last   int
+	behind int
 	onMove func()
 }
 
@@ -88,6 +89,13 @@ func (m *FakeMoves) Last(listings int) {
 	for _, partition := range m.placed {
 		partition.left = listings
 	}
+}
+
+// Lag leaves a topic's last partition out of so many answers to Metadata, as a broker does that has not heard of it.
+func (m *FakeMoves) Lag(answers int) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.behind = answers
 }
 
 // Cancel ends what moves and puts the old replicas back.
@@ -184,6 +192,12 @@ func (m *FakeMoves) metadata(request kmsg.Request) (kmsg.Response, error, bool) 
 				partition.ErrorCode = kerr.LeaderNotAvailable.Code
 			}
 			response.Topics[t].Partitions[p] = partition
+		}
+		if m.behind > 0 {
+			m.behind--
+			last := int32(len(topic.Partitions) - 1)
+			response.Topics[t].Partitions = slices.DeleteFunc(topic.Partitions,
+				func(p kmsg.MetadataResponseTopicPartition) bool { return p.Partition == last })
 		}
 	}
 	return response, nil, true
