@@ -4,6 +4,9 @@
 
 TOOL := go tool -modfile=internal/tools/go.mod
 
+# The compiler, the linters and Terraform spend much of their time collecting garbage.
+lint generate test: export GOGC ?= 400
+
 default: build
 
 build:
@@ -16,12 +19,8 @@ fmt:
 	$(TOOL) gofumpt -w .
 	.ci/terraform any terraform fmt -recursive examples
 
-# actionlint is not among the tools because it needs an older YAML module than golangci-lint.
+# golangci-lint runs go vet and gofumpt too. actionlint is not among the tools because it needs an older YAML module.
 lint:
-	go vet ./...
-	go vet -tags real ./...
-	@unformatted=$$($(TOOL) gofumpt -l .); \
-	if [ -n "$$unformatted" ]; then echo "not formatted (make fmt): $$unformatted"; exit 1; fi
 	$(TOOL) golangci-lint run
 	go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 -shellcheck= -pyflakes= \
 		.github/workflows/*.yml examples/fleet/.github/workflows/*.yml
@@ -33,8 +32,10 @@ generate:
 figures:
 	go run ./internal/retention/figures docs/images
 
+# One test at a time: all write the same file.
 messages:
-	UPDATE_MESSAGES=1 go test -count=1 -p 1 -run '^TestMessages' ./internal/topicconfig ./internal/plan ./internal/provider
+	UPDATE_MESSAGES=1 go test -count=1 -p 1 -parallel 1 -run '^TestMessages' \
+		./internal/topicconfig ./internal/plan ./internal/provider
 
 test:
 	@.ci/terraform any .ci/test
@@ -47,7 +48,7 @@ test-oldest test-newest: tests := -skip '^TestDocs|^TestConnection'
 test-tofu: tests := -run '^TestFunction|^TestReservedStorage|^TestImport|^TestQuota_RefusesOnlyGrowth|_Lifecycle$$'
 
 test-oldest test-newest test-tofu: test-%:
-	@.ci/terraform $* .ci/test -tags= -race=false -parallel 4 $(tests) ./internal/provider
+	@.ci/terraform $* .ci/test -tags= -race=false $(tests) ./internal/provider
 
 demo:
 	@.ci/terraform any go run ./internal/kafkatest/demo

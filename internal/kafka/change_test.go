@@ -85,6 +85,7 @@ func TestProbes_ChangeNothingAndEndWithTheFirstWrite(t *testing.T) {
 // A create whose answer is lost is sent again by the client library, and refused as
 // existing. The topic is new since the snapshot and as it was asked for: it is ours.
 func TestCreate_IsRecognisedWhenItsAnswerWasLost(t *testing.T) {
+	t.Parallel()
 	for name, d := range map[string]kafkatest.Disturbance{
 		"the connection is cut after the answer":         {How: kafkatest.CutAfter, Times: 1},
 		"it is cut before the answer":                    {How: kafkatest.CutBefore, Times: 1},
@@ -171,6 +172,7 @@ func TestCreate_OfWhatTheSnapshotShowsSendsNothing(t *testing.T) {
 // Whoever gives up while the cluster creates must not lose the topic: the call waits
 // for the answer and returns it with the error.
 func TestCreate_ThatIsInterruptedReturnsWhatItHasCreated(t *testing.T) {
+	t.Parallel()
 	for name, d := range map[string]kafkatest.Disturbance{
 		"the answer is slow":            {Request: "CreateTopics", Writes: true, How: kafkatest.Delay, By: time.Second},
 		"the topic's metadata are slow": {Request: "Metadata", How: kafkatest.Delay, By: time.Second},
@@ -196,6 +198,7 @@ func TestCreate_ThatIsInterruptedReturnsWhatItHasCreated(t *testing.T) {
 // A cluster that acknowledges a write and keeps the old value is found out, by name,
 // wanted and actual value.
 func TestWrites_ThatAreNotKeptAreErrors(t *testing.T) {
+	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, map[string]string{"retention.ms": "1"})
 	client := opened(t, fake, time.Second)
@@ -260,6 +263,7 @@ func TestReread_WaitsForABrokerThatTrails(t *testing.T) {
 // Kafka refuses to add partitions that are there, as it is asked to when the first
 // answer was lost. The goal is reached all the same; short of it the refusal stands.
 func TestSetPartitions_ReachesItsGoalWhenTheAnswerWasLost(t *testing.T) {
+	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 3, nil) // as the request without an answer has left it
 	client := opened(t, fake, 2*time.Second)
@@ -311,6 +315,7 @@ func TestSnapshot_KnowsTheRights(t *testing.T) {
 // Who only reads learns the defaults from a broker's own settings, which that broker
 // alone can tell. One that hangs is left for the next.
 func TestSnapshot_DefaultsComeFromABrokerThatAnswers(t *testing.T) {
+	t.Parallel()
 	onCluster := kafkatest.Right{Operation: "DescribeConfigs"}
 	rights := append(kafkatest.RightsOn("*", "Describe", "DescribeConfigs"), onCluster)
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Rights: rights})

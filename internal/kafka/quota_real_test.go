@@ -21,6 +21,7 @@ import (
 // beyond it. All are created in the end, ten at a time as Terraform does it, although that takes longer than a request
 // may.
 func TestRealCreate_WaitsForTheMutationQuota(t *testing.T) {
+	t.Parallel()
 	const topics, timeout = 60, 10 * time.Second
 	real := kafkatest.StartReal(t, kafkatest.RealOptions{})
 	admin := real.Admin(t)

@@ -110,6 +110,7 @@ func TestSetReplicationFactor_JoinsItsOwnAndLeavesOthersAlone(t *testing.T) {
 
 // A wait that ends before the move says so, and so does a move that somebody cancels.
 func TestSetReplicationFactor_SaysThatItHasNotEnded(t *testing.T) {
+	t.Parallel()
 	for name, prepare := range map[string]func(moves *kafkatest.FakeMoves){
 		"deadline":              func(moves *kafkatest.FakeMoves) { moves.Last(-1) },
 		"cancelled by somebody": func(moves *kafkatest.FakeMoves) { moves.OnMove(func() { go moves.Cancel() }) },
