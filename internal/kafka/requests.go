@@ -184,7 +184,7 @@ func (c *Client) Reread(ctx context.Context, name string) (topic Topic, err erro
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
 	defer cancel()
 	err = c.retry(ctx, func() error {
-		topic, err = c.lookupWhole(ctx, name)
+		topic, err = c.lookup(ctx, name)
 		if id, ours := c.created.Load(name); ours && (IsUnknownTopic(err) || err == nil && id != "" && id != topic.ID) {
 			return passing(cmp.Or(err, error(kerr.UnknownTopicOrPartition))) // that broker trails its creation
 		} else if err != nil {
