@@ -60,13 +60,14 @@ func (t wholeNumber) Validate(ctx context.Context, in tftypes.Value, at path.Pat
 	}
 	var given big.Float
 	_ = in.As(&given)
+	title, detail := "Value must be a whole number", "= "+given.Text('g', 20)+". Use floor() or ceil()"
 	if given.IsInt() {
-		return diag.Diagnostics{diag.NewAttributeErrorDiagnostic(at, "Value is too large",
-			strings.TrimSpace(fmt.Sprintf("%s must be at most 9223372036854775807.", at)))}
+		title, detail = "Value is too large", "must be at most 9223372036854775807"
 	}
-	detail := fmt.Sprintf("%s = %s. Use floor() or ceil().", at, given.Text('g', 20))
-	return diag.Diagnostics{diag.NewAttributeErrorDiagnostic(at, "Value must be a whole number",
-		strings.TrimPrefix(detail, " = "))} // functions have no path
+	if at.Equal(path.Empty()) { // of a function, whose error Terraform ends with a full stop
+		return diag.Diagnostics{diag.NewErrorDiagnostic(title, strings.TrimPrefix(detail, "= "))}
+	}
+	return diag.Diagnostics{diag.NewAttributeErrorDiagnostic(at, title, fmt.Sprintf("%s %s.", at, detail))}
 }
 
 // texts are strings; never null, so that they can be counted.
