@@ -58,8 +58,9 @@ func (r *accessResource) Schema(_ context.Context, _ resource.SchemaRequest, res
 				Required: true,
 			},
 			"host": schema.StringAttribute{
-				MarkdownDescription: "IP address of the clients that it is about. From Kafka 4.4 on it can be a " +
-					"range, such as `10.0.0.0/8`. Default: `*`, any address.",
+				MarkdownDescription: "IP address of the clients that it is about; an IPv6 address with all eight " +
+					"groups, such as `2001:db8:0:0:0:0:0:1`. From Kafka 4.4 on it can be a range, such as " +
+					"`10.0.0.0/8`. Default: `*`, any address.",
 				Optional: true,
 				Computed: true,
 				Default:  stringdefault.StaticString(access.Anything),

@@ -103,8 +103,9 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 				Optional: true,
 			},
 			"throughput_bytes_per_second": schema.Int64Attribute{
-				MarkdownDescription: "How much is written to the topic, over all partitions. With it, a plan can " +
-					"warn when segments fill so slowly that data outlives its retention. Nothing is sent to Kafka.",
+				MarkdownDescription: "How much is written to the topic, over all partitions. With it, a plan knows " +
+					"how fast the topic fills the disks, and can warn when segments fill so slowly that data " +
+					"outlives its retention. Nothing is sent to Kafka.",
 				CustomType: wholeNumber{},
 				Optional:   true,
 				Validators: []validator.Int64{int64validator.AtLeast(1)},
