@@ -99,7 +99,6 @@ func isUnsupported(err error) bool {
 // NotKeptError means that the cluster has acknowledged a write and does not hold
 // what was written.
 type NotKeptError struct {
-	// Topic is the topic's name.
 	Topic string
 	// Key is the setting, or "partitions" or "replication factor".
 	Key string
@@ -122,7 +121,6 @@ func (e *NotKeptError) Error() string {
 
 // UnverifiedError means that a write was acknowledged and could not be read back.
 type UnverifiedError struct {
-	// Topic is the topic's name.
 	Topic string
 	// Cause is why it could not be read.
 	Cause error
@@ -139,7 +137,6 @@ func (e *UnverifiedError) Unwrap() error {
 
 // NotVisibleError means that a topic was created and cannot be read yet.
 type NotVisibleError struct {
-	// Topic is the topic's name.
 	Topic string
 	// Cause is the last answer, or the deadline.
 	Cause error

@@ -28,7 +28,6 @@ const reassignBatch = 1000
 
 // Move is what happens, or is to happen, to the replicas of one partition. The replicas are broker ids.
 type Move struct {
-	// Partition is the partition's number.
 	Partition int64
 	// Target are the replicas in the end, the preferred leader first.
 	Target []int64
@@ -254,7 +253,6 @@ func (c *Client) electPreferred(ctx context.Context, topic Topic) {
 
 // MovingError means that partitions move to a number of replicas that nobody here asked for.
 type MovingError struct {
-	// Topic is the topic's name.
 	Topic string
 	// Moves are the partitions that move.
 	Moves []Move
@@ -266,7 +264,6 @@ func (e *MovingError) Error() string {
 
 // BrokersError means that there are fewer brokers than replicas are wanted.
 type BrokersError struct {
-	// Topic is the topic's name.
 	Topic string
 	// Wanted is the number of replicas, Brokers that of brokers.
 	Wanted, Brokers int64
@@ -279,7 +276,6 @@ func (e *BrokersError) Error() string {
 
 // UnfinishedError means that the wait for a reassignment ended before it did. The cluster goes on with it.
 type UnfinishedError struct {
-	// Topic is the topic's name.
 	Topic string
 	// Moves are the partitions that still moved when last seen.
 	Moves []Move
