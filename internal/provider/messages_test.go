@@ -64,6 +64,7 @@ func TestMessages_OfTheCluster(t *testing.T) {
 		&kafka.UnfinishedError{Topic: "orders", Cause: context.DeadlineExceeded},
 		&kafka.BrokersError{Topic: "orders", Wanted: 3, Brokers: 2},
 		&kafka.Error{Request: "IncrementalAlterConfigs", Code: "INVALID_CONFIG", Message: "flush.ms must be 6."},
+		&kafka.Error{Request: "AlterPartitionReassignments", Code: "INVALID_REPLICA_ASSIGNMENT", Message: "Broker 3."},
 	} {
 		all = append(all, s.refusal(err, "change", "orders", sent))
 	}

@@ -64,6 +64,7 @@ func TestValidate_RefusesWhatNoKafkaTakesAndNothingElse(t *testing.T) {
 		{"cleanup.policy", "delete", "delete,", "delete, compact, or both separated by a comma"},
 		{"cleanup.policy", "delete", " ", "delete, compact, or both separated by a comma"},
 		{"leader.replication.throttled.replicas", "0:1,1:2", "0", "partition:broker"},
+		{"leader.replication.throttled.replicas", "0:1,", "0:,", "partition:broker"},
 		{"leader.replication.throttled.replicas", "*", "*,0:1", "partition:broker"},
 		{"follower.replication.throttled.replicas", "", "none", "partition:broker"},
 	} {
