@@ -4,9 +4,6 @@
 
 TOOL := go tool -modfile=internal/tools/go.mod
 
-# The compiler, the linters and Terraform spend much of their time collecting garbage.
-lint generate test: export GOGC ?= 400
-
 default: build
 
 build:

@@ -68,6 +68,8 @@ func newWorkspace(t *testing.T, configuration string) *workspace {
 	}
 	w.env["TF_CLI_CONFIG_FILE"] = rc
 	w.env["CHECKPOINT_DISABLE"] = "1"
+	// As in terraform-plugin-testing: making keys for each provider process takes a third of a command's time.
+	w.env["TF_DISABLE_PLUGIN_TLS"] = "1"
 	w.write(configuration)
 	return w
 }
