@@ -41,9 +41,9 @@ func (c *Client) readOffsets(
 	recent := func(ctx context.Context, topics ...string) (kadm.ListedOffsets, error) {
 		return admin.ListOffsetsAfterMilli(ctx, max(0, now-ageMs), topics...)
 	}
-	var starts, locals, remotes, recents, ends kadm.ListedOffsets
+	var locals, remotes, recents, ends kadm.ListedOffsets
 	lists := map[*kadm.ListedOffsets]func(context.Context, ...string) (kadm.ListedOffsets, error){
-		&starts: admin.ListStartOffsets, &recents: recent, &ends: admin.ListEndOffsets,
+		&recents: recent, &ends: admin.ListEndOffsets,
 	}
 	if tiered {
 		lists[&locals], lists[&remotes] = admin.ListLocalLogStartOffsets, admin.ListLatestRemoteOffsets
@@ -53,6 +53,8 @@ func (c *Client) readOffsets(
 		all.Go(func() { *into, _ = list(ctx, topics...) }) // what is missing says so
 	}
 	all.Wait()
+	// Last, or what Kafka deletes meanwhile would seem to be older than the age, and the rate too low.
+	starts, _ := admin.ListStartOffsets(ctx, topics...)
 	offsets := map[string][]quota.Offsets{}
 	for topic, partitions := range ends {
 		for _, id := range slices.Sorted(maps.Keys(partitions)) {
@@ -68,6 +70,7 @@ func (c *Client) readOffsets(
 			}
 			p := quota.Offsets{Start: read(starts, 0), End: read(ends, 0)}
 			p.Recent = min(read(recents, 0), p.End) // records may have come since
+			p.Start = min(p.Start, p.Recent)        // or gone
 			p.LocalStart, p.RemoteEnd = p.Start, p.Start
 			if tiered {
 				p.LocalStart = read(locals, p.Start)

@@ -1,0 +1,36 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package kafka_test
+
+import (
+	"testing"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+)
+
+// Kafka deletes a record before each answer. None is older than a day, so none may seem to be older than a week.
+func TestOffsets_AgreeWhileKafkaDeletes(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	fake.CreateTopic(t, "t", 1, nil)
+	ctx := deadline(t, 30*time.Second)
+	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "t", 100, kafkatest.Every(time.Hour, 20)); err != nil {
+		t.Fatal(err)
+	}
+	start := int64(0)
+	fake.Cluster.ControlKey(int16(kmsg.ListOffsets), func(kmsg.Request) (kmsg.Response, error, bool) {
+		start++
+		if err := fake.Cluster.DeleteRecords("t", 0, start); err != nil {
+			t.Error(err)
+		}
+		return nil, nil, false
+	})
+	got := connect(t, fake, 30*time.Second).Offsets(ctx)["t"]
+	if len(got) != 1 || got[0].Start == 0 || got[0].Recent != got[0].Start {
+		t.Errorf("%+v", got)
+	}
+}
