@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/twmb/franz-go/pkg/kadm"
+
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
@@ -54,12 +56,8 @@ func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
 			created := kafkatest.RealTopic{
 				Name: name, Partitions: of.partitions, ReplicationFactor: of.replicas, Settings: of.settings,
 			}
-			err := admin.Create(ctx, created)
-			if err == nil {
-				err = kafkatest.WriteAged(
-					ctx, real.Bootstrap(), name, recordBytes, kafkatest.Every(24*time.Hour/perDay, days*perDay))
-			}
-			if err != nil {
+			ages := kafkatest.Every(24*time.Hour/perDay, days*perDay)
+			if err := writeAged(ctx, real, admin, created, ages); err != nil {
 				t.Error(err)
 			}
 		})
@@ -67,10 +65,13 @@ func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
 	if writers.Wait(); t.Failed() {
 		return
 	}
-	states := map[string]plan.State{}
+	states, all := map[string]plan.State{}, real.Admin(t)
 	for name, of := range topics {
 		gone := days*perDay - of.kept - 4
-		real.AwaitOffsets(t, name, 0, func(o kafkatest.Offsets) bool { return o.EarliestLocal >= gone })
+		real.AwaitOffsets(t, name, 0, func(o kafkatest.Offsets) bool {
+			return o.EarliestLocal >= gone && o.Earliest >= min(gone, (days-1)*perDay-4) &&
+				replicasAgree(t, all, name)
+		})
 		states[name] = plan.State{
 			Partitions: of.partitions, ReplicationFactor: of.replicas, Own: of.settings,
 			Settings: of.settings.Over(topicconfig.KafkaDefaults()),
@@ -157,7 +158,8 @@ func TestRealOffsets_TellHowFastTopicsAreWritten(t *testing.T) {
 	var writers sync.WaitGroup
 	for name, topic := range topics {
 		writers.Go(func() {
-			if err := writeAged(ctx, real, admin, name, topic.settings, topic.ages); err != nil {
+			created := kafkatest.RealTopic{Name: name, Partitions: 1, ReplicationFactor: 3, Settings: topic.settings}
+			if err := writeAged(ctx, real, admin, created, topic.ages); err != nil {
 				t.Error(err)
 			}
 		})
@@ -165,10 +167,14 @@ func TestRealOffsets_TellHowFastTopicsAreWritten(t *testing.T) {
 	if writers.Wait(); t.Failed() {
 		return
 	}
+	all := real.Admin(t)
 	real.AwaitOffsets(t, "tiered", 0, func(o kafkatest.Offsets) bool {
-		return o.EarliestLocal >= 1550 && o.LatestTiered >= 1950 && o.Earliest >= 350
+		return o.EarliestLocal >= 1550 && o.LatestTiered >= 1950 && o.Earliest >= 350 &&
+			replicasAgree(t, all, "tiered")
 	})
-	real.AwaitOffsets(t, "steady", 0, func(o kafkatest.Offsets) bool { return o.Earliest >= 350 })
+	real.AwaitOffsets(t, "steady", 0, func(o kafkatest.Offsets) bool {
+		return o.Earliest >= 350 && replicasAgree(t, all, "steady")
+	})
 
 	client, err := New(Config{Servers: strings.Split(real.Bootstrap(), ",")})
 	if err != nil {
@@ -209,14 +215,31 @@ func TestRealOffsets_TellHowFastTopicsAreWritten(t *testing.T) {
 
 const recordBytes = 20_000
 
-// writeAged creates a topic with three replicas, and writes records of these ages.
+// replicasAgree says that the followers of a topic's first partition have deleted what its leader has: each broker does
+// that in its own time.
+func replicasAgree(t *testing.T, admin *kadm.Client, topic string) bool {
+	t.Helper()
+	dirs, err := admin.DescribeAllLogDirs(t.Context(), kadm.TopicsSet{topic: {0: {}}})
+	var sizes []int64
+	dirs.Each(func(dir kadm.DescribedLogDir) {
+		dir.Topics.Each(func(p kadm.DescribedLogDirPartition) { sizes = append(sizes, p.Size) })
+	})
+	return err == nil && len(sizes) > 0 && slices.Max(sizes) == slices.Min(sizes)
+}
+
+// writeAged creates a topic with records of these ages. It gets its limits last: a broker that finds all records too
+// old begins a new segment, so that each replica would have other ones.
 func writeAged(
-	ctx context.Context, real *kafkatest.Real, client *kafkatest.RealClient, topic string,
-	settings topicconfig.Settings, ages []time.Duration,
+	ctx context.Context, real *kafkatest.Real, client *kafkatest.RealClient,
+	topic kafkatest.RealTopic, ages []time.Duration,
 ) error {
-	created := kafkatest.RealTopic{Name: topic, Partitions: 1, ReplicationFactor: 3, Settings: settings}
-	if err := client.Create(ctx, created); err != nil {
+	limits := topic.Settings
+	topic.Settings = topicconfig.Settings{"retention.ms": "-1", "local.retention.ms": "-2"}.Over(limits)
+	if err := client.Create(ctx, topic); err != nil {
 		return err
 	}
-	return kafkatest.WriteAged(ctx, real.Bootstrap(), topic, recordBytes, ages)
+	if err := kafkatest.WriteAged(ctx, real.Bootstrap(), topic.Name, recordBytes, ages); err != nil {
+		return err
+	}
+	return client.Alter(ctx, topic.Name, kafkatest.RealChange{Set: limits})
 }
