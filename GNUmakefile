@@ -1,4 +1,5 @@
-# make build | install | fmt | lint | generate | figures | messages | test | test-versions | demo | bench [ARGS='-topics 500']
+# make build | install | fmt | lint | generate | figures | messages | test | test-race | test-versions | demo
+#    | bench [ARGS='-topics 500']
 # The tools (golangci-lint, gofumpt, tfplugindocs) are pinned in internal/tools/go.mod; Go builds
 # them on first use, which takes minutes, and keeps them in its cache.
 
@@ -37,6 +38,14 @@ messages:
 test:
 	@.ci/terraform any .ci/test
 
+# The race detector, where calls share state. By GOFLAGS it is also in the provider that the tests build for Terraform.
+test-race: export GOFLAGS := $(shell go env GOFLAGS) -race
+test-race: export GORACE := halt_on_error=1 atexit_sleep_ms=0
+test-race: tests := Server|Requests|TopicList|Quota_Refuses|Access_Adds|Access_Says|Validation|Docs_AccessModule
+test-race:
+	@.ci/test -tags= ./internal/kafka ./internal/quota
+	@.ci/terraform any .ci/test -tags= -run '^Test($(tests))' ./internal/provider
+
 # The provider's tests on other versions than the one on PATH, without those for which Terraform's version makes no
 # difference, and a few on OpenTofu.
 test-versions: test-oldest test-newest test-tofu
@@ -45,7 +54,7 @@ test-oldest test-newest: tests := -skip '^TestDocs|^TestConnection'
 test-tofu: tests := -run '^TestFunction|^TestReservedStorage|^TestImport|^TestQuota_RefusesOnlyGrowth|_Lifecycle$$'
 
 test-oldest test-newest test-tofu: test-%:
-	@.ci/terraform $* .ci/test -tags= -race=false $(tests) ./internal/provider
+	@.ci/terraform $* .ci/test -tags= $(tests) ./internal/provider
 
 demo:
 	@.ci/terraform any go run ./internal/kafkatest/demo
@@ -53,4 +62,5 @@ demo:
 bench:
 	@.ci/terraform any go run ./internal/kafkatest/bench $(ARGS)
 
-.PHONY: default build install fmt lint generate figures messages test test-versions test-oldest test-newest test-tofu demo bench
+.PHONY: default build install fmt lint generate figures messages demo bench
+.PHONY: test test-race test-versions test-oldest test-newest test-tofu
