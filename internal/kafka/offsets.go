@@ -35,7 +35,7 @@ func (c *Client) OffsetsOf(ctx context.Context, topic string, ageMs int64, tiere
 func (c *Client) readOffsets(
 	ctx context.Context, ageMs int64, tiered bool, topics ...string,
 ) map[string][]quota.Offsets {
-	ctx, cancel := c.within(ctx, c.config.RequestTimeout/3)
+	first, cancel := c.within(ctx, c.config.RequestTimeout/3)
 	defer cancel()
 	admin, now := kadm.NewClient(c.kgo), time.Now().UnixMilli()
 	recent := func(ctx context.Context, topics ...string) (kadm.ListedOffsets, error) {
@@ -50,11 +50,13 @@ func (c *Client) readOffsets(
 	}
 	var all sync.WaitGroup
 	for into, list := range lists {
-		all.Go(func() { *into, _ = list(ctx, topics...) }) // what is missing says so
+		all.Go(func() { *into, _ = list(first, topics...) }) // what is missing says so
 	}
 	all.Wait()
 	// Last, or what Kafka deletes meanwhile would seem to be older than the age, and the rate too low.
-	starts, _ := admin.ListStartOffsets(ctx, topics...)
+	last, cancel := c.within(ctx, c.config.RequestTimeout/3) // one silent leader uses up the time of the first
+	defer cancel()
+	starts, _ := admin.ListStartOffsets(last, topics...)
 	offsets := map[string][]quota.Offsets{}
 	for topic, partitions := range ends {
 		for _, id := range slices.Sorted(maps.Keys(partitions)) {

@@ -34,3 +34,26 @@ func TestOffsets_AgreeWhileKafkaDeletes(t *testing.T) {
 		t.Errorf("%+v", got)
 	}
 }
+
+// A leader that never answers hides its own topics only.
+func TestOffsets_OfOthersOutlastASilentLeader(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	for leader, topic := range []string{"silent", "t"} {
+		fake.CreateTopic(t, topic, 1, nil)
+		if err := fake.Cluster.MoveTopicPartition(topic, 0, int32(leader)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	ctx := deadline(t, 30*time.Second)
+	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "t", 100, kafkatest.Every(time.Hour, 2)); err != nil {
+		t.Fatal(err)
+	}
+	fake.Cluster.ControlKey(int16(kmsg.ListOffsets), func(kmsg.Request) (kmsg.Response, error, bool) {
+		fake.Cluster.KeepControl()
+		return nil, nil, fake.Cluster.CurrentNode() == 0
+	})
+	if got := connect(t, fake, 6*time.Second).Offsets(ctx); len(got) != 1 || len(got["t"]) != 1 {
+		t.Errorf("%+v", got)
+	}
+}
