@@ -8,18 +8,21 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// A user who upgrades keeps the configuration, the state and the topics, and today's provider finds nothing to do.
-// testdata/releases has every release: a configuration, its state, and what the schemas offer. For a new one, copy the
-// last folder, and add to its main.tf what is new. Then
+// After an upgrade, the configuration and state of every release must give an empty plan. Each folder in
+// testdata/releases has a release's configuration, state, ACLs and schemas. To add a release, copy the last folder, add
+// the new features to its main.tf, and run
 //
 //	WRITE_RELEASE=0.2.0 go test ./internal/provider -run 'TestReleases|TestContract'
 //
-// writes the rest. Never change the folder of a version that is out.
+// Never change the folder of a released version.
 func TestReleases_UpgradePlansNoChange(t *testing.T) {
 	t.Parallel()
 	for _, folder := range glob("internal/provider/testdata/releases/*") {
@@ -28,58 +31,91 @@ func TestReleases_UpgradePlansNoChange(t *testing.T) {
 			fake := kafkatest.StartFake(t, tieredFake())
 			w := newWorkspace(t, "")
 			w.writeExample(fake, readText(filepath.Join(folder, "main.tf")))
+
 			from, to := filepath.Join(folder, "state.json"), filepath.Join(w.folder, "terraform.tfstate")
 			if os.Getenv("WRITE_RELEASE") == filepath.Base(folder) {
 				w.apply(0)
+				writeText(t, filepath.Join(folder, "acls.txt"), listACLs(t, fake))
 				from, to = to, from
 			} else {
-				createTopicsOf(t, fake, readText(from))
+				restoreCluster(t, w, fake, folder)
 			}
-			// Each cluster gives topics other ids.
-			state := regexp.MustCompile(`("topic_id": )"[^"]*"`).ReplaceAllString(readText(from), `$1""`)
-			if err := os.WriteFile(to, []byte(state), 0o644); err != nil {
-				t.Fatal(err)
-			}
+
+			// Topic IDs differ in every cluster.
+			writeText(t, to, regexp.MustCompile(`("topic_id": )"[^"]*"`).ReplaceAllString(readText(from), `$1""`))
 			w.plan(0).silent(t, "Warning", "changed outside")
 		})
 	}
 }
 
-// createTopicsOf creates the topics of a state as the provider of that time left them.
-func createTopicsOf(t *testing.T, fake *kafkatest.Fake, state string) {
+// releasedAttributes are the state attributes from which topics are restored.
+type releasedAttributes struct {
+	ID                  string
+	Partitions          int32
+	Config              map[string]string
+	Enabled             json.RawMessage
+	CopyDisabled        json.RawMessage `json:"copy_disabled"`
+	LocalRetentionMs    json.RawMessage `json:"local_retention_ms"`
+	LocalRetentionBytes json.RawMessage `json:"local_retention_bytes"`
+}
+
+func (a releasedAttributes) tieredSettings() map[string]string {
+	settings := map[string]string{}
+	for key, value := range map[string]json.RawMessage{
+		"remote.storage.enable": a.Enabled, "remote.log.copy.disable": a.CopyDisabled,
+		"local.retention.ms": a.LocalRetentionMs, "local.retention.bytes": a.LocalRetentionBytes,
+	} {
+		if string(value) != "null" {
+			settings[key] = string(value)
+		}
+	}
+	return settings
+}
+
+// restoreCluster recreates what a release left in the cluster. Topics come from its state. The other resources are
+// applied, which must create exactly the ACLs that the release created.
+func restoreCluster(t *testing.T, w *workspace, fake *kafkatest.Fake, folder string) {
 	t.Helper()
 	var saved struct {
 		Resources []struct {
-			Type      string
-			Instances []struct{ Attributes map[string]json.RawMessage }
+			Type, Name string
+			Instances  []struct{ Attributes releasedAttributes }
 		}
 	}
-	read := func(text []byte, into any) {
-		if err := json.Unmarshal(text, into); err != nil {
-			t.Fatal(err)
-		}
+	if err := json.Unmarshal([]byte(readText(filepath.Join(folder, "state.json"))), &saved); err != nil {
+		t.Fatal(err)
 	}
-	read([]byte(state), &saved)
-	for _, resource := range saved.Resources { // topics come first
+
+	var targets []string
+	for _, resource := range saved.Resources { // sorted by type, so topics precede their tiered storage
 		attributes := resource.Instances[0].Attributes
-		var name string
-		read(attributes["id"], &name)
-		settings := map[string]string{}
-		if resource.Type == topicKind {
-			var partitions int32
-			read(attributes["partitions"], &partitions)
-			read(attributes["config"], &settings)
-			fake.CreateTopic(t, name, partitions, settings)
-			continue
+		switch resource.Type {
+		case topicKind:
+			fake.CreateTopic(t, attributes.ID, attributes.Partitions, attributes.Config)
+		case "kafkastorage_topic_tiered_storage":
+			alter(t, fake, attributes.ID, attributes.tieredSettings())
+		default:
+			targets = append(targets, "-target="+resource.Type+"."+resource.Name)
 		}
-		for attribute, setting := range map[string]string{
-			"enabled": "remote.storage.enable", "copy_disabled": "remote.log.copy.disable",
-			"local_retention_ms": "local.retention.ms", "local_retention_bytes": "local.retention.bytes",
-		} {
-			if value := string(attributes[attribute]); value != "null" {
-				settings[setting] = value
-			}
-		}
-		alter(t, fake, name, settings)
+	}
+	if len(targets) == 0 {
+		return
+	}
+
+	w.apply(0, targets...)
+	if diff := cmp.Diff(readText(filepath.Join(folder, "acls.txt")), listACLs(t, fake)); diff != "" {
+		t.Errorf("ACLs (-released +now):\n%s", diff)
+	}
+}
+
+func listACLs(t *testing.T, fake *kafkatest.Fake) string {
+	t.Helper()
+	return strings.Join(known(kafkatest.ACLs(t.Context(), fake.Bootstrap())), "\n") + "\n"
+}
+
+func writeText(t *testing.T, file, text string) {
+	t.Helper()
+	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
 	}
 }
