@@ -28,7 +28,7 @@ generate:
 	.ci/terraform any terraform fmt -recursive examples
 
 figures:
-	go run ./internal/retention/figures docs/images
+	go run ./internal/cmd/figures docs/images
 
 # One test at a time: all write the same file.
 messages:
@@ -57,10 +57,10 @@ test-oldest test-newest test-tofu: test-%:
 	@.ci/terraform $* .ci/test -tags= $(tests) ./internal/provider
 
 demo:
-	@.ci/terraform any go run ./internal/kafkatest/demo
+	@.ci/terraform any go run ./internal/cmd/demo
 
 bench:
-	@.ci/terraform any go run ./internal/kafkatest/bench $(ARGS)
+	@.ci/terraform any go run ./internal/cmd/bench $(ARGS)
 
 .PHONY: default build install fmt lint generate figures messages demo bench
 .PHONY: test test-race test-versions test-oldest test-newest test-tofu

@@ -13,10 +13,10 @@ import (
 
 const module = "github.com/kafkastorage/terraform-provider-kafkastorage"
 
-// order lists the packages of this module: each imports only those before it. Tests may import kafkatest too.
+// order lists the packages: each imports only those before it. Tests may also import test support.
 var order = []string{
-	"units", "problem", "topicconfig", "reservation", "quota", "retention", "access", "plan", "kafka", "provider",
-	"kafkatest",
+	"units", "problem", "topicconfig", "reservation", "quota", "retention", "access", "plan", "kafka", "tfvalue",
+	"functions", "providerconfig", "server", "provider", "kafkatest", "tftest", "cmd",
 }
 
 // pure packages give the same answer every time: no Kafka, no Terraform, no clock, no I/O.
@@ -31,7 +31,7 @@ var impure = []string{
 // reserved lists the only packages that may import a module, in their tests as well.
 var reserved = map[string][]string{
 	"github.com/twmb/franz-go":               {"kafka", "kafkatest"},
-	"github.com/hashicorp/terraform-plugin-": {"provider", "main"},
+	"github.com/hashicorp/terraform-plugin-": {"tfvalue", "functions", "providerconfig", "server", "provider", "main"},
 }
 
 func TestImports(t *testing.T) {
@@ -72,7 +72,7 @@ func TestImportsAreRefused(t *testing.T) {
 		{"/internal/units", module + "/internal/topicconfig", false, true},
 		{"/internal/quota", module + "/internal/kafka", true, true},
 		{"/internal/quota", "golang.org/x/sync/errgroup", false, true},
-		{"/internal/retention/figures", "os", false, false},
+		{"/internal/cmd/figures", "os", false, false},
 		{"/internal/kafka", module + "/internal/kafkatest", false, true},
 		{"/internal/kafka", module + "/internal/kafkatest", true, false},
 		{"/internal/provider", "github.com/twmb/franz-go/pkg/kgo", true, true},
@@ -98,11 +98,10 @@ func refuse(from, imported string, test bool) string {
 			return "only " + strings.Join(allowed, " and ") + " may"
 		}
 	}
-	if at >= 0 && to > at && (!test || order[to] != "kafkatest") {
+	if at >= 0 && to > at && (!test || !strings.HasSuffix(order[to], "test")) {
 		return "it comes later in the order"
 	}
-	// A command below a pure package, such as retention/figures, may do I/O.
-	if test || !slices.Contains(pure, name) || from != module+"/internal/"+name {
+	if test || !slices.Contains(pure, name) {
 		return ""
 	}
 	first, _, _ := strings.Cut(imported, "/")
