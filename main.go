@@ -18,6 +18,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6/tf6server"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/provider"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/server"
 )
 
 // version is set when a release is linked.
@@ -34,7 +35,7 @@ func main() {
 	} else {
 		endWithTerraform()
 	}
-	serve := func() tfprotov6.ProviderServer { return provider.NewServer(provider.New(version)()) }
+	serve := func() tfprotov6.ProviderServer { return server.New(provider.New(version)()) }
 	if err := tf6server.Serve(provider.Address, serve, options...); err != nil {
 		log.Fatal(err)
 	}

@@ -80,7 +80,7 @@ func (r *clientResource[M, P]) ModifyPlan(
 	if !replaced && !resp.Diagnostics.HasError() {
 		resp.Diagnostics.Append(r.report(s.checkOwners(P(change.state).owns(), P(model).owns()))...)
 	}
-	if resp.Diagnostics.HasError() || req.Plan.Raw.Equal(req.State.Raw) || s.settings.unknown {
+	if resp.Diagnostics.HasError() || req.Plan.Raw.Equal(req.State.Raw) || s.settings.Unknown {
 		return
 	}
 	c, err := s.open(ctx)
@@ -126,7 +126,7 @@ func (s *session) checkAlter(ctx context.Context, asks bool, title string) []pro
 	} else if may {
 		return nil
 	}
-	return []problem.Problem{problem.Errorf("", title, "%s", s.settings.login().Grant(problem.Cluster, "Alter"))}
+	return []problem.Problem{problem.Errorf("", title, "%s", s.settings.Login().Grant(problem.Cluster, "Alter"))}
 }
 
 // Create makes the cluster what the plan says.
@@ -173,7 +173,7 @@ func (r *clientResource[M, P]) Read(ctx context.Context, req resource.ReadReques
 	s := r.session
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
 	resp.Diagnostics.Append(resp.Identity.Set(ctx, P(&state).identity())...) // Terraform 1.11 wants it in any case
-	if resp.Diagnostics.HasError() || s.settings.unknown {
+	if resp.Diagnostics.HasError() || s.settings.Unknown {
 		return
 	} else if s.client == nil {
 		resp.Diagnostics.Append(s.unreachableOnce(errNoServers)...)
@@ -231,7 +231,7 @@ func (s *session) clientRefusal(err error, title, operation string) []problem.Pr
 		return []problem.Problem{problem.Errorf("", title,
 			"Use the service's API, or a later Kafka: %s", sentence(err))}
 	case kafka.IsAuthorization(err):
-		return []problem.Problem{problem.Errorf("", title, "%s", s.settings.login().Grant(problem.Cluster, operation))}
+		return []problem.Problem{problem.Errorf("", title, "%s", s.settings.Login().Grant(problem.Cluster, operation))}
 	case errors.As(err, &answer):
 		return []problem.Problem{problem.Errorf("", title, "%s", quote(answer))}
 	}

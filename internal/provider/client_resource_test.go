@@ -13,6 +13,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 )
 
@@ -21,7 +22,7 @@ func TestMessages_OfClients(t *testing.T) {
 	t.Parallel()
 	const secret = "a-secret"
 	ctx, fake := t.Context(), kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	settings := providerSettings{kafka: kafka.Config{Servers: strings.Split(fake.Bootstrap(), ",")}}
+	settings := providerconfig.Settings{Kafka: kafka.Config{Servers: strings.Split(fake.Bootstrap(), ",")}}
 	s, err := newSession(settings, "test", false)
 	if err != nil {
 		t.Fatal(err)
@@ -42,12 +43,12 @@ func TestMessages_OfClients(t *testing.T) {
 		all = append(all, s.checkOwners(nil, []string{"producer_byte_rate of user billing"})...)
 	}
 	all = append(all, user.check(ctx, s, asked)...)
-	s.settings.adoptExisting = true
+	s.settings.AdoptExisting = true
 	all = append(all, user.check(ctx, s, asked)...)
-	s.settings.adoptExisting = false
+	s.settings.AdoptExisting = false
 	withoutPassword := &scramModel{scramIdentity: user.scramIdentity}
 	all = append(all, user.check(ctx, s, clientChange[scramModel]{given: withoutPassword})...)
-	s.settings.platform = reservation.MSK
+	s.settings.Platform = reservation.MSK
 	all = append(all, user.check(ctx, s, asked)...)
 
 	check := func(change func(*quotaModel)) {

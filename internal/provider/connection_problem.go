@@ -10,12 +10,13 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 )
 
 // connectionProblem is why the cluster cannot be reached or read. What can go wrong with a connection, and the words
 // for it, are in internal/kafka/connect.go. Settings of the provider block are named in the text: a path would be
 // looked for in the resource whose call this is.
-func connectionProblem(err error, settings providerSettings) problem.Problem {
+func connectionProblem(err error, settings providerconfig.Settings) problem.Problem {
 	var (
 		answer      *kafka.Error
 		unsupported *kafka.UnsupportedError
@@ -24,23 +25,23 @@ func connectionProblem(err error, settings providerSettings) problem.Problem {
 	switch {
 	case errors.Is(err, errNoServers):
 		return problem.Errorf("", "No Kafka cluster is configured",
-			"Set bootstrap_servers in the provider block%s.", environmentHint("bootstrap_servers"))
+			"Set bootstrap_servers in the provider block%s.", providerconfig.EnvironmentHint("bootstrap_servers"))
 	case errors.As(err, &unsupported):
 		return problem.Errorf("", "Kafka cluster is too old",
 			"Upgrade the brokers to Kafka 2.4 or later: %s do not know the request %s.",
-			strings.Join(settings.kafka.Servers, ", "), unsupported.Request)
+			strings.Join(settings.Kafka.Servers, ", "), unsupported.Request)
 	case errors.As(err, &answer):
 		return problem.Problem{
 			Title:  "Kafka cluster cannot be read",
-			Detail: strings.TrimSpace(sentence(answer) + "\n" + settings.missingRight(err)),
+			Detail: strings.TrimSpace(sentence(answer) + "\n" + settings.MissingPermission(err)),
 		}
 	case errors.As(err, &failed):
 		text := failed.Cure
 		if failed.Setting != "" {
-			text += fmt.Sprintf("\nIn the provider block: %s%s.", failed.Setting, environmentHint(failed.Setting))
+			text += fmt.Sprintf("\nIn the provider block: %s%s.", failed.Setting, providerconfig.EnvironmentHint(failed.Setting))
 		}
 		return problem.Errorf("", failed.Title,
-			"%s\n\nTried %s %s: %s", text, failed.Server, security(settings.kafka), failed.Detail)
+			"%s\n\nTried %s %s: %s", text, failed.Server, security(settings.Kafka), failed.Detail)
 	}
 	return problem.Errorf("", "Kafka cluster cannot be reached", "%v.", err)
 }

@@ -39,7 +39,7 @@ func waitForAttribute() schema.DynamicAttribute {
 
 // openForReading returns the cluster, or why nothing can be read.
 func (s *session) openForReading(ctx context.Context) (*cluster, diag.Diagnostics) {
-	if s.settings.unknown {
+	if s.settings.Unknown {
 		return nil, diag.Diagnostics{clusterUnknown()}
 	}
 	c, err := s.open(ctx)

@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
 var _ datasource.DataSourceWithConfigure = (*accessDataSource)(nil)
@@ -90,7 +91,7 @@ func (d *accessDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	if d.session.settings.unknown {
+	if d.session.settings.Unknown {
 		resp.Diagnostics.Append(clusterUnknown())
 		return
 	}
@@ -108,7 +109,7 @@ func (d *accessDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	for _, client := range covering.Who(kind) {
 		model.Clients = append(model.Clients, accessClientModel{
 			Principal: types.StringValue(client.Principal), Host: types.StringValue(client.Host),
-			Operations: texts(client.Operations), Names: texts(client.Names),
+			Operations: tfvalue.Strings(client.Operations), Names: tfvalue.Strings(client.Names),
 		})
 		lines = append(lines, client.String())
 	}

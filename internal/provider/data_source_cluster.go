@@ -124,9 +124,9 @@ func (d *clusterDataSource) Read(ctx context.Context, req datasource.ReadRequest
 		model.Brokers = append(model.Brokers, b)
 	}
 	model.Defaults = settingsMap(c.defaults())
-	model.CapacityBytes, model.LimitBytes = capacityAndLimit(settings.quota.Limit())
-	model.Enforcement = types.StringValue(string(settings.quota.Enforcement))
-	model.EnforcementSource = types.StringValue(settings.enforcementSource)
+	model.CapacityBytes, model.LimitBytes = capacityAndLimit(settings.Quota.Limit())
+	model.Enforcement = types.StringValue(string(settings.Quota.Enforcement))
+	model.EnforcementSource = types.StringValue(settings.EnforcementSource)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
 

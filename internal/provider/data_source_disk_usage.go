@@ -16,6 +16,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
 var _ datasource.DataSourceWithConfigure = (*diskUsageDataSource)(nil)
@@ -128,7 +129,7 @@ func (d *diskUsageDataSource) Read(ctx context.Context, req datasource.ReadReque
 	disks, err := d.session.client.Disks(ctx)
 	if err != nil {
 		resp.Diagnostics.AddError(titleNoDisks,
-			cmp.Or(d.session.settings.missingRight(err), connectionProblem(err, d.session.settings).Detail))
+			cmp.Or(d.session.settings.MissingPermission(err), connectionProblem(err, d.session.settings).Detail))
 		return
 	}
 	model.Brokers = brokerDisks(disks, c.snapshot.Brokers)
@@ -136,7 +137,7 @@ func (d *diskUsageDataSource) Read(ctx context.Context, req datasource.ReadReque
 	for name := range disks.Topics {
 		topic := topicDiskModel{Name: name, usageModel: newUsageModel(d.session.usage(ctx, c, name))}
 		if live, readable := c.snapshot.Topics[name]; readable {
-			topic.ReservedBytes = amountValue(c.reserved(live).Amount())
+			topic.ReservedBytes = tfvalue.Amount(c.reserved(live).Amount())
 		}
 		model.Topics = append(model.Topics, topic)
 	}
@@ -158,7 +159,7 @@ func brokerDisks(disks quota.Disks, brokers []kafka.Broker) []brokerDiskModel {
 		model := brokerDiskModel{ID: id}
 		if disk, told := disks.Brokers[id]; told {
 			model.CapacityBytes, model.UsedBytes = types.Int64Value(disk.TotalBytes), types.Int64Value(disk.UsedBytes)
-			model.UsedPercent = decimal(quota.Percent(big.NewInt(disk.UsedBytes), disk.TotalBytes, 2))
+			model.UsedPercent = tfvalue.Decimal(quota.Percent(big.NewInt(disk.UsedBytes), disk.TotalBytes, 2))
 		}
 		models = append(models, model)
 	}

@@ -25,6 +25,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -103,15 +104,15 @@ func (d *reservedStorageDataSource) Schema(
 					"partitions": schema.Int64Attribute{
 						MarkdownDescription: "Number of partitions. Default: what the topic has, or the cluster's " +
 							"default.",
-						CustomType: wholeNumber{}, Optional: true,
+						CustomType: tfvalue.WholeNumber{}, Optional: true,
 						Validators: []validator.Int64{int64validator.AtLeast(1)},
 					},
 					"replication_factor": schema.Int64Attribute{
 						MarkdownDescription: "Number of replicas. Default, or `-1`: what the topic has, or the " +
 							"cluster's default.",
-						CustomType: wholeNumber{}, Optional: true,
+						CustomType: tfvalue.WholeNumber{}, Optional: true,
 						Validators: []validator.Int64{
-							int64validator.AtLeast(leftToCluster), int64validator.NoneOf(0),
+							int64validator.AtLeast(tfvalue.ClusterDefault), int64validator.NoneOf(0),
 						},
 					},
 					"config": schema.MapAttribute{
@@ -120,7 +121,7 @@ func (d *reservedStorageDataSource) Schema(
 					},
 					"throughput_bytes_per_second": schema.Int64Attribute{
 						MarkdownDescription: "How much is written to the topic. Only `measured` accounting uses it.",
-						CustomType:          wholeNumber{}, Optional: true,
+						CustomType:          tfvalue.WholeNumber{}, Optional: true,
 						Validators: []validator.Int64{int64validator.AtLeast(1)},
 					},
 				}},
@@ -202,7 +203,7 @@ func (d *reservedStorageDataSource) Read(
 	}
 	c, diags := d.session.openForReading(ctx)
 	resp.Diagnostics.Append(diags...)
-	if d.session.settings.limitUnknown {
+	if d.session.settings.LimitUnknown {
 		resp.Diagnostics.Append(clusterUnknown())
 	}
 	if resp.Diagnostics.HasError() {
@@ -231,7 +232,7 @@ func (d *reservedStorageDataSource) Read(
 		return
 	}
 	totals.fill(&model)
-	model.UnreadableTopics = texts(slices.DeleteFunc(
+	model.UnreadableTopics = tfvalue.Strings(slices.DeleteFunc(
 		c.snapshot.UnreadableNames(), func(name string) bool { return !c.Counts(name) }))
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
@@ -371,16 +372,16 @@ func (t *totals) fill(model *reservedStorageModel) {
 	remoteBytes, _ := remote.Total()
 	final, _ := t.Final.Total()
 	live, peak := t.Total().Live, t.Peak()
-	model.LiveBytes, model.FinalBytes, model.PeakBytes = number(live), number(final), number(peak)
-	model.RemoteBytes = number(remoteBytes)
+	model.LiveBytes, model.FinalBytes, model.PeakBytes = tfvalue.Number(live), tfvalue.Number(final), tfvalue.Number(peak)
+	model.RemoteBytes = tfvalue.Number(remoteBytes)
 	model.CapacityBytes, model.LimitBytes = capacityAndLimit(t.Limit)
 	model.AvailableBytes, model.ReservedPercent = types.NumberNull(), types.NumberNull()
 	if t.Limit.Exists() {
-		model.AvailableBytes = number(new(big.Int).Sub(big.NewInt(t.Limit.Bytes), peak))
-		model.ReservedPercent = decimal(quota.Percent(live, t.Limit.CapacityBytes, 2))
+		model.AvailableBytes = tfvalue.Number(new(big.Int).Sub(big.NewInt(t.Limit.Bytes), peak))
+		model.ReservedPercent = tfvalue.Decimal(quota.Percent(live, t.Limit.CapacityBytes, 2))
 	}
 	model.LimitExceeded = types.BoolValue(t.Limit.Exceeds(peak))
-	model.UnboundedTopics = texts(endless)
+	model.UnboundedTopics = tfvalue.Strings(endless)
 	model.Topics = t.list(model.IncludeTopics.ValueBool())
 	model.Summary, model.Report = types.StringValue(t.Summary()), types.StringValue(t.Report())
 }
@@ -401,8 +402,8 @@ func (t *totals) list(all bool) map[string]reservedTopicModel {
 		list[name] = reservedTopicModel{
 			Partitions:          types.Int64Value(topic.Partitions),
 			ReplicationFactor:   types.Int64Value(topic.ReplicationFactor),
-			ReservedBytes:       amountValue(t.sizes[name].Amount()),
-			RemoteReservedBytes: amountValue(t.sizes[name].Remote),
+			ReservedBytes:       tfvalue.Amount(t.sizes[name].Amount()),
+			RemoteReservedBytes: tfvalue.Amount(t.sizes[name].Remote),
 		}
 	}
 	return list

@@ -15,6 +15,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/functions"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
 var (
@@ -45,7 +48,7 @@ func timelineInputAttributes() map[string]schema.Attribute {
 		return schema.StringAttribute{Optional: true, MarkdownDescription: description}
 	}
 	whole := func(description string) schema.Int64Attribute {
-		return schema.Int64Attribute{CustomType: wholeNumber{}, Optional: true, MarkdownDescription: description}
+		return schema.Int64Attribute{CustomType: tfvalue.WholeNumber{}, Optional: true, MarkdownDescription: description}
 	}
 	return map[string]schema.Attribute{
 		"topic": text("A topic of the cluster. Its settings in force, its partitions, and the version and intervals " +
@@ -144,19 +147,19 @@ func (d *retentionTimelineDataSource) Read(
 		return
 	}
 	inputs := map[string]attr.Value{}
-	for _, name := range timelineInputs {
+	for _, name := range functions.TimelineInputs {
 		inputs[name] = attributes[name]
 	}
-	input, err := readTimeline(inputs, assumed)
+	input, err := functions.ReadTimeline(inputs, assumed)
 	if err != nil {
 		at := path.Empty()
-		if refused := (*timelineError)(nil); errors.As(err, &refused) {
-			at = path.Root(refused.input)
+		if refused := (*functions.TimelineError)(nil); errors.As(err, &refused) {
+			at = path.Root(refused.Input)
 		}
 		resp.Diagnostics.AddAttributeError(at, "Retention timeline cannot be computed", err.Error()+".")
 		return
 	}
-	maps.Copy(attributes, timelineOutputs(input))
+	maps.Copy(attributes, functions.TimelineOutputs(input))
 	state, diags := types.ObjectValue(config.AttributeTypes(ctx), attributes)
 	resp.Diagnostics.Append(diags...)
 	if !resp.Diagnostics.HasError() {
@@ -168,35 +171,35 @@ func (d *retentionTimelineDataSource) Read(
 // defaults.
 func (d *retentionTimelineDataSource) assume(
 	ctx context.Context, inputs map[string]attr.Value,
-) (timelineDefaults, diag.Diagnostics) {
+) (functions.TimelineDefaults, diag.Diagnostics) {
 	topic, _ := inputs["topic"].(types.String)
 	name := topic.ValueString()
 	if name == "" {
-		return timelineDefaults{platform: string(d.session.settings.platform)}, nil
+		return functions.TimelineDefaults{Platform: string(d.session.settings.Platform)}, nil
 	}
 	c, diags := d.session.openForReading(ctx)
 	if diags.HasError() {
-		return timelineDefaults{}, diags
+		return functions.TimelineDefaults{}, diags
 	}
-	assumed := timelineDefaults{
-		platform: string(c.Platform), settings: c.NewTopic.Settings, partitions: c.NewTopic.Partitions,
+	assumed := functions.TimelineDefaults{
+		Platform: string(c.Platform), Settings: c.NewTopic.Settings, Partitions: c.NewTopic.Partitions,
 	}
 	live, isLive, diags := d.session.findNow(ctx, c, name)
 	if diags.HasError() {
 		return assumed, diags
 	}
 	if isLive {
-		assumed.settings, assumed.partitions = live.Effective().Over(c.NewTopic.Settings), live.Partitions
-		if isNull(inputs["throughput_bytes_per_second"]) {
-			assumed.bytesPerSecond = d.session.usage(ctx, c, name).BytesPerSecond
+		assumed.Settings, assumed.Partitions = live.Effective().Over(c.NewTopic.Settings), live.Partitions
+		if tfvalue.IsNull(inputs["throughput_bytes_per_second"]) {
+			assumed.BytesPerSecond = d.session.usage(ctx, c, name).BytesPerSecond
 		}
-	} else if isNull(inputs["config"]) {
+	} else if tfvalue.IsNull(inputs["config"]) {
 		return assumed, diag.Diagnostics{diag.NewAttributeErrorDiagnostic(path.Root("topic"), "Topic was not found",
 			fmt.Sprintf("The cluster has no topic %q. For a new topic, pass its planned settings in config.", name))}
 	}
 	if capabilities, err := d.session.client.Capabilities(ctx); err == nil {
-		assumed.version = capabilities.Version
-		assumed.checkMs, assumed.taskMs = capabilities.CheckIntervalMs, capabilities.TaskIntervalMs
+		assumed.Version = capabilities.Version
+		assumed.CheckMs, assumed.TaskMs = capabilities.CheckIntervalMs, capabilities.TaskIntervalMs
 	}
 	return assumed, nil
 }

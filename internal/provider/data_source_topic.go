@@ -11,7 +11,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/functions"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
 var (
@@ -91,7 +93,7 @@ func (m *topicDataModel) fill(c *cluster, topic kafka.Topic) {
 	m.Partitions, m.ReplicationFactor = types.Int64Value(topic.Partitions), types.Int64Value(topic.ReplicationFactor)
 	m.TopicID, m.Internal = types.StringValue(topic.ID), types.BoolValue(topic.Internal || c.IsInternal(topic.Name))
 	m.Config = importedConfig(topic)
-	m.ReservedBytes, m.Reservation = amountValue(computed.Amount()), reservationParts(computed)
+	m.ReservedBytes, m.Reservation = tfvalue.Amount(computed.Amount()), functions.ReservationParts(computed)
 	m.Settings = map[string]topicSettingModel{}
 	for key, entry := range topic.Entries {
 		setting := topicSettingModel{

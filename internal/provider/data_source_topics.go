@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
 var (
@@ -141,7 +142,7 @@ func (d *topicsDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		c = newCluster(d.session.settings, snapshot, kafka.Capabilities{})
 	}
 	names := filter.choose(c, c.snapshot.TopicNames())
-	model.Names, model.UnreadableTopics = texts(names), texts(filter.choose(c, c.snapshot.UnreadableNames()))
+	model.Names, model.UnreadableTopics = tfvalue.Strings(names), tfvalue.Strings(filter.choose(c, c.snapshot.UnreadableNames()))
 	model.Topics = make(map[string]foundTopicModel, len(names))
 	for _, name := range names {
 		topic := c.snapshot.Topics[name]
@@ -152,7 +153,7 @@ func (d *topicsDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 			Config:            importedConfig(topic),
 			TopicID:           types.StringValue(topic.ID),
 			Internal:          types.BoolValue(c.IsInternal(name)),
-			ReservedBytes:     amountValue(computed.Amount()),
+			ReservedBytes:     tfvalue.Amount(computed.Amount()),
 			Unbounded:         types.BoolValue(computed.Unbounded),
 		}
 	}

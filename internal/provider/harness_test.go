@@ -17,6 +17,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/provider"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/server"
 )
 
 // casesVariable is how many random cases a test tries.
@@ -47,7 +48,7 @@ func TestMain(m *testing.M) {
 
 // factories serve the provider inside the test process.
 var factories = map[string]func() (tfprotov6.ProviderServer, error){
-	"kafkastorage": func() (tfprotov6.ProviderServer, error) { return provider.NewServer(provider.New("test")()), nil },
+	"kafkastorage": func() (tfprotov6.ProviderServer, error) { return server.New(provider.New("test")()), nil },
 }
 
 // onNewest runs a test on the newest Terraform where .ci/test has one, whatever is on PATH.

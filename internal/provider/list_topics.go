@@ -142,7 +142,7 @@ func (s *session) selectTopics(ctx context.Context, req list.ListRequest) (*clus
 	}
 	if hidden := filter.choose(c, c.snapshot.UnreadableNames()); len(hidden) > 0 {
 		diags.AddWarning("Some topics cannot be read", fmt.Sprintf("%d topics are not listed, such as %q. %s",
-			len(hidden), hidden[0], s.settings.login().Grant("*", "DescribeConfigs")))
+			len(hidden), hidden[0], s.settings.Login().Grant("*", "DescribeConfigs")))
 	}
 	return c, filter.choose(c, c.snapshot.TopicNames()), diags
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
@@ -23,7 +24,7 @@ import (
 // What the provider itself tells of the cluster, its answers and the names in a plan.
 func TestMessages_OfTheCluster(t *testing.T) {
 	t.Parallel()
-	settings := providerSettings{kafka: kafka.Config{Servers: []string{"b1:9092"}}}
+	settings := providerconfig.Settings{Kafka: kafka.Config{Servers: []string{"b1:9092"}}}
 	all := []problem.Problem{connectionProblem(errNoServers, settings)}
 	for _, found := range kafka.Problems() {
 		err := &kafka.ConnectError{Problem: found, Server: "b1:9092", Detail: "the error of the network"}
@@ -68,12 +69,12 @@ func TestMessages_OfTheCluster(t *testing.T) {
 	} {
 		all = append(all, s.refusal(err, "change", "orders", sent))
 	}
-	s.settings.quota = quota.Settings{Accounting: quota.Measured, Enforcement: quota.Error}
+	s.settings.Quota = quota.Settings{Accounting: quota.Measured, Enforcement: quota.Error}
 	all = append(all, s.notChecked(types.StringUnknown())...)
 	all = append(all, s.checkDisks(quota.Disks{}, nil)...)
 	all = append(all, s.checkDisks(quota.Disks{Brokers: map[int64]quota.Disk{1: {}}, Silent: []int64{2, 3}}, nil)...)
 	all = append(all, s.checkDisks(quota.Disks{}, context.DeadlineExceeded)...)
-	s.settings.platform = reservation.ApsaraMQ
+	s.settings.Platform = reservation.ApsaraMQ
 	all = append(all, s.checkDisks(quota.Disks{}, context.DeadlineExceeded)...)
 	kafkatest.Messages(t, "The cluster and its answers", all)
 }
@@ -83,7 +84,7 @@ func TestMessages_OfTheCluster(t *testing.T) {
 func TestMeasured_OnlyWarnsAfterTheFirstWrite(t *testing.T) {
 	t.Parallel()
 	limits := quota.Settings{Accounting: quota.Measured, Enforcement: quota.Error, LimitPercent: 85}
-	s := &session{settings: providerSettings{quota: limits}, told: map[string]bool{}, topics: newNameUse()}
+	s := &session{settings: providerconfig.Settings{Quota: limits}, told: map[string]bool{}, topics: newNameUse()}
 	full := quota.Disks{Brokers: map[int64]quota.Disk{1: {TotalBytes: 100, UsedBytes: 100}}}
 	measured, limit := (&plan.Cluster{}).Measure(full, nil, limits)
 	s.accounts = &accounts{Cluster: measured, limit: limit, ledger: quota.NewLedger(limit, nil)}

@@ -135,7 +135,7 @@ func (s *session) checkNew(before, after string) []problem.Problem {
 	if before != "" {
 		return s.usedTwice("topic", after)
 	}
-	if s.settings.adoptExisting || s.applies() || s.topics.wasRead(after) { // a tainted topic has been read
+	if s.settings.AdoptExisting || s.applies() || s.topics.wasRead(after) { // a tainted topic has been read
 		return nil
 	}
 	found := topicExists(after, "")

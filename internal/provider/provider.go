@@ -13,6 +13,9 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/list"
 	"github.com/hashicorp/terraform-plugin-framework/provider"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/functions"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 )
 
 // Address is where the registry serves the provider.
@@ -50,7 +53,7 @@ func (p *kafkastorageProvider) Metadata(
 
 // Schema is the provider block.
 func (p *kafkastorageProvider) Schema(_ context.Context, _ provider.SchemaRequest, resp *provider.SchemaResponse) {
-	resp.Schema = providerSchema()
+	resp.Schema = providerconfig.Schema()
 }
 
 // Configure reads the provider block and makes the session. It does no I/O.
@@ -59,25 +62,25 @@ func (p *kafkastorageProvider) Configure(
 	req provider.ConfigureRequest,
 	resp *provider.ConfigureResponse,
 ) {
-	settings, diags := readProviderSettings(ctx, req.Config, os.Getenv)
+	settings, diags := providerconfig.Read(ctx, req.Config, os.Getenv)
 	resp.Diagnostics.Append(diags...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	settings.kafka.Logger = newLogger(ctx)
+	settings.Kafka.Logger = newLogger(ctx)
 	// Terraform allows deferrals where it applies a plan, and not where it makes one.
 	shared, err := newSession(settings, p.version, req.ClientCapabilities.DeferralAllowed)
 	if err != nil {
 		resp.Diagnostics.AddError("Invalid provider configuration", fmt.Sprintf("%v.", err))
 		return
 	}
-	if settings.gateWeakened() {
+	if settings.EnforcementWeakened() {
 		resp.Diagnostics.AddWarning(
 			"The storage limit is not enforced in this run",
 			fmt.Sprintf(
 				"%s=%s overrides the provider block. Unset it to enforce the limit again.",
-				envEnforcement,
-				settings.quota.Enforcement,
+				providerconfig.EnvEnforcement,
+				settings.Quota.Enforcement,
 			),
 		)
 	}
@@ -107,8 +110,5 @@ func (p *kafkastorageProvider) ListResources(context.Context) []func() list.List
 }
 
 func (p *kafkastorageProvider) Functions(context.Context) []func() function.Function {
-	return []func() function.Function{
-		newReservedBytesFunction, newReservationFunction, newSegmentCountFunction, newParseBytesFunction,
-		newFormatBytesFunction, newParseDurationFunction, newRetentionTimelineFunction,
-	}
+	return functions.All()
 }

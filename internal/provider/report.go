@@ -15,7 +15,6 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -30,7 +29,7 @@ func (s *session) report(problems []problem.Problem, attribute func(at string) p
 			diags.AddError(p.Title, p.Detail+s.changesSoFar())
 		case p.Severity == problem.Error:
 			diags.AddAttributeError(attribute(p.At), p.Title, p.Detail+s.changesSoFar())
-		case refused, p.Severity == problem.Advice && (!s.settings.advice || s.applies()): // the plan has given it
+		case refused, p.Severity == problem.Advice && (!s.settings.Advice || s.applies()): // the plan has given it
 		case p.At == "":
 			diags.AddWarning(p.Title, p.Detail)
 		default:
@@ -95,7 +94,7 @@ func (s *session) refusal(err error, verb, topic string, sent topicconfig.Change
 	case errors.As(err, &created):
 		found.Title = "Topic was created and not read yet"
 		found.Detail = strings.TrimSpace(fmt.Sprintf("%q exists and is in the state. Plan again to see what it "+
-			"has.\n%s", topic, s.settings.missingRight(err)))
+			"has.\n%s", topic, s.settings.MissingPermission(err)))
 	case errors.As(err, &moving):
 		found.At, found.Title = "replication_factor", "Topic is already being reassigned"
 		found.Detail += "\nWait until that has finished, then apply again."
@@ -122,7 +121,7 @@ func (s *session) refusal(err error, verb, topic string, sent topicconfig.Change
 	case !errors.As(err, &answer): // the client's own words
 	case kafka.IsAuthorization(err):
 		found.Title = "Not authorized to " + verb + " the topic"
-		found.Detail = fmt.Sprintf("%q: %s\n%s", topic, quote(answer), s.settings.missingRight(err))
+		found.Detail = fmt.Sprintf("%q: %s\n%s", topic, quote(answer), s.settings.MissingPermission(err))
 	case kafka.IsPolicyViolation(err):
 		found.At, found.Title = about(answer, sent), "The cluster's policy refuses this topic"
 		found.Detail = fmt.Sprintf("%q: %s", topic, quote(answer))
@@ -164,41 +163,6 @@ func about(answer *kafka.Error, sent topicconfig.Change) string {
 		return "config"
 	}
 	return "name"
-}
-
-// login is who gets a right that is missing. Kafka knows the user of a login with a password by the same name.
-func (s providerSettings) login() problem.Login {
-	login, sasl := problem.Login{TopicPrefix: s.topicPrefix}, s.kafka.SASL
-	switch {
-	case s.platform == reservation.EventStreams:
-		login.Grants = problem.IBMRoles
-	case sasl != nil && sasl.Mechanism == kafka.AWSIAM:
-		login.Grants = problem.IAM
-	case sasl != nil:
-		login.User = sasl.Username
-	}
-	return login
-}
-
-// missingRight tells how to grant what an answer found missing; empty for other errors.
-func (s providerSettings) missingRight(err error) string {
-	var answer *kafka.Error
-	if !errors.As(err, &answer) || !kafka.IsAuthorization(err) {
-		return ""
-	}
-	operation := map[string]string{
-		"CreateTopics": "Create", "DeleteTopics": "Delete", "CreatePartitions": "Alter",
-		"AlterPartitionReassignments": "Alter", "DescribeConfigs": "DescribeConfigs",
-		"IncrementalAlterConfigs": "AlterConfigs",
-	}[answer.Request]
-	if operation == "" {
-		operation = "Describe"
-	}
-	topic := answer.Topic
-	if answer.Request == "AlterPartitionReassignments" {
-		topic = problem.Cluster
-	}
-	return s.login().Grant(topic, operation)
 }
 
 // hasError says that one of the problems refuses the change.

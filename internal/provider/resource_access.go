@@ -164,7 +164,7 @@ func (r *accessResource) ImportState(
 		of.Principal, of.Deny = given.Principal.ValueString(), given.Permission.ValueString() == permissionDeny
 		of.Host = cmp.Or(given.Host.ValueString(), access.Anything)
 	}
-	if r.session.settings.unknown {
+	if r.session.settings.Unknown {
 		resp.Diagnostics.Append(clusterUnknown())
 		return
 	}

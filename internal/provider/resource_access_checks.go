@@ -31,7 +31,7 @@ func (s *session) acls(ctx context.Context) (access.All, []problem.Problem) {
 	if s.client == nil {
 		return nil, []problem.Problem{connectionProblem(errNoServers, s.settings)}
 	}
-	if s.settings.platform == reservation.EventStreams {
+	if s.settings.Platform == reservation.EventStreams {
 		return nil, []problem.Problem{problem.Errorf("", "Event Streams has no ACLs",
 			"Use IAM in IBM Cloud: the role Reader lets a service ID consume, Writer produce, and Manager manage. "+
 				"Limit it with the resource types topic, group, txnid and cluster.")}
@@ -69,7 +69,7 @@ func (m *accessModel) check(ctx context.Context, s *session, asked clientChange[
 		return s.onlyFirst(problems)
 	}
 	problems = append(access.CheckMeaning(change.add), s.checkOwnRight(ctx, all, change)...)
-	if len(change.others) > 0 && !s.settings.adoptExisting {
+	if len(change.others) > 0 && !s.settings.AdoptExisting {
 		problems = append(problems, problem.Errorf("exclusive", "Exclusive access would remove other ACLs",
 			"List them too, or set adopt_existing = true in the provider block to remove them:%s",
 			someOf(change.others.Sorted())))
@@ -77,7 +77,7 @@ func (m *accessModel) check(ctx context.Context, s *session, asked clientChange[
 		problems = append(problems, problem.Warnf("exclusive", "Exclusive access removes other ACLs",
 			"To keep them, list them too:%s", someOf(change.others.Sorted())))
 	}
-	if login := s.settings.kafka.SASL; login != nil && login.Mechanism == kafka.AWSIAM {
+	if login := s.settings.Kafka.SASL; login != nil && login.Mechanism == kafka.AWSIAM {
 		problems = append(problems, s.onlyFirst([]problem.Problem{problem.Warnf("", "ACLs do not bind IAM identities",
 			"They are for clients that log in with TLS or SCRAM. What an IAM identity may do is in "+
 				"its IAM policy.")})...)
@@ -175,7 +175,7 @@ func (c *accessCalls) take(taken, before access.Set) access.Set {
 
 // ownPrincipal is whom Kafka takes this provider for; empty where only the cluster knows.
 func (s *session) ownPrincipal() string {
-	config, user := s.settings.kafka, s.settings.login().User
+	config, user := s.settings.Kafka, s.settings.Login().User
 	if config.SASL == nil && (config.TLS == nil || config.TLS.Certificate == "") {
 		user = "ANONYMOUS"
 	} else if user == "" {

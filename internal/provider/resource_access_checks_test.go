@@ -15,6 +15,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 )
 
@@ -34,7 +35,7 @@ func TestMessages_OfAccess(t *testing.T) {
 		Shown: map[string]string{"allow.everyone.if.no.acl.found": "true"},
 	})
 	fake.CreateTopic(t, "orders", 1, nil)
-	settings := providerSettings{kafka: kafka.Config{Servers: strings.Split(fake.Bootstrap(), ",")}}
+	settings := providerconfig.Settings{Kafka: kafka.Config{Servers: strings.Split(fake.Bootstrap(), ",")}}
 	s, err := newSession(settings, "test", false)
 	if err != nil {
 		t.Fatal(err)
@@ -61,12 +62,12 @@ func TestMessages_OfAccess(t *testing.T) {
 	exclusive := accessTo("User:a", access.Topics, "read", "y")
 	exclusive.Exclusive = types.BoolValue(true)
 	all = append(all, exclusive.check(ctx, s, none)...)
-	s.settings.adoptExisting = true
+	s.settings.AdoptExisting = true
 	all = append(all, exclusive.check(ctx, s, none)...)
-	s.settings.kafka.SASL = &kafka.SASL{Mechanism: kafka.AWSIAM}
+	s.settings.Kafka.SASL = &kafka.SASL{Mechanism: kafka.AWSIAM}
 	all = append(all, (*accessModel)(nil).check(ctx, s, clientChange[accessModel]{state: own})...)
 	all = append(all, s.accessRefusal(errors.New("the cluster does not show what was added"))...)
-	s.settings.platform = reservation.EventStreams
+	s.settings.Platform = reservation.EventStreams
 	_, noACLs := s.acls(ctx)
 	all = append(all, noACLs...)
 	kafkatest.Messages(t, "Access", slices.CompactFunc(all, func(a, b problem.Problem) bool { return a == b }))

@@ -79,7 +79,7 @@ func (r *resourceBase) importState(
 	if req.ID == "" && !req.Identity.Raw.IsNull() {
 		resp.Diagnostics.Append(req.Identity.Get(ctx, &named)...)
 	}
-	if r.session.settings.unknown {
+	if r.session.settings.Unknown {
 		resp.Diagnostics.Append(clusterUnknown())
 		return
 	}

@@ -199,7 +199,7 @@ func (m *quotaModel) check(ctx context.Context, s *session, change clientChange[
 	found, problems := m.find(ctx, s)
 	for _, key := range m.listed() {
 		thing := rateOf(m.entity(), key)
-		if len(found) == 0 || s.settings.adoptExisting || slices.Contains(change.state.owns(), thing) ||
+		if len(found) == 0 || s.settings.AdoptExisting || slices.Contains(change.state.owns(), thing) ||
 			s.clients.isManaged(thing) {
 			continue
 		}

@@ -21,6 +21,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
 // scramCredentialResource manages credentials of users, and finds them for terraform query.
@@ -70,7 +71,7 @@ func (r *scramCredentialResource) Schema(_ context.Context, _ resource.SchemaReq
 			"iterations": schema.Int64Attribute{
 				MarkdownDescription: "How often the password is hashed: 4096 to 16384. A change sends the password " +
 					"again. Default: `4096`.",
-				CustomType: wholeNumber{},
+				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Computed:   true,
 				Default:    int64default.StaticInt64(4096),
@@ -175,7 +176,7 @@ func (m *scramModel) check(ctx context.Context, s *session, change clientChange[
 	if m != nil && !m.sends(change.state) {
 		return nil
 	}
-	if p := s.settings.platform; p == reservation.MSK || p == reservation.MSKExpress || p == reservation.EventStreams {
+	if p := s.settings.Platform; p == reservation.MSK || p == reservation.MSKExpress || p == reservation.EventStreams {
 		return usersElsewhere()
 	}
 	if problems := s.checkAlter(ctx, change.asks, titleNotChanged); problems != nil || m == nil {
@@ -213,7 +214,7 @@ func (m *scramModel) checkExisting(
 		mayBeOwn := s.applies() && change.state == nil
 		if found, problems := m.find(ctx, s); len(found) == 0 {
 			return problems
-		} else if !s.settings.adoptExisting && !mayBeOwn {
+		} else if !s.settings.AdoptExisting && !mayBeOwn {
 			return []problem.Problem{problem.Errorf("", "User exists already",
 				"%s is in the cluster, and Kafka would replace the password. To manage it here, import it:\n"+
 					"  import {\n    to = ADDRESS\n    id = %q\n  }\n"+

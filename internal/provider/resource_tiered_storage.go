@@ -92,7 +92,7 @@ func (r *tieredStorageResource) ModifyPlan(
 		}
 		state = nil
 	}
-	if s.settings.unknown || config.Topic.IsUnknown() {
+	if s.settings.Unknown || config.Topic.IsUnknown() {
 		refuses(s.notChecked(config.Topic))
 		return
 	} else if err != nil {
@@ -146,7 +146,7 @@ func (r *tieredStorageResource) ModifyPlan(
 		}
 		config.setReservation(reserved)
 	}
-	if s.settings.limitUnknown && !tiers.Settings.Empty() {
+	if s.settings.LimitUnknown && !tiers.Settings.Empty() {
 		refuses(s.notChecked(config.Topic))
 	} else if _, withTiers := c.States(name, p.topic, &tiers); c.Counts(name) && !tiers.Settings.Empty() {
 		if _, problems := s.book(ctx, c, name, withTiers); refuses(problems) {
@@ -226,7 +226,7 @@ func (r *tieredStorageResource) Read(ctx context.Context, req resource.ReadReque
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
 	c, err := r.session.open(ctx)
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, state.Topic)...)
-	if resp.Diagnostics.HasError() || r.session.settings.unknown {
+	if resp.Diagnostics.HasError() || r.session.settings.Unknown {
 		return
 	}
 	if err != nil {

@@ -20,6 +20,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -64,14 +65,14 @@ func (r *tieredStorageResource) Schema(ctx context.Context, _ resource.SchemaReq
 			"local_retention_ms": schema.Int64Attribute{
 				MarkdownDescription: "How long copied segments stay on the brokers, in milliseconds " +
 					"(`local.retention.ms`)." + retention,
-				CustomType: wholeNumber{},
+				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Validators: []validator.Int64{int64validator.AtLeast(-2)},
 			},
 			"local_retention_bytes": schema.Int64Attribute{
 				MarkdownDescription: "How many bytes of a partition stay on the brokers once they are copied " +
 					"(`local.retention.bytes`)." + retention,
-				CustomType: wholeNumber{},
+				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Validators: []validator.Int64{int64validator.AtLeast(-2)},
 			},
@@ -182,5 +183,5 @@ func (m *tieredStorageModel) fill(c *cluster, topic kafka.Topic) {
 
 // setReservation fills the computed values: what each tier can hold.
 func (m *tieredStorageModel) setReservation(reserved reservation.Reservation) {
-	m.ReservedBytes, m.RemoteReservedBytes = amountValue(reserved.Amount()), amountValue(reserved.Remote)
+	m.ReservedBytes, m.RemoteReservedBytes = tfvalue.Amount(reserved.Amount()), tfvalue.Amount(reserved.Remote)
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -106,7 +107,7 @@ func (r *topicResource) ModifyPlan(
 		}
 		state = nil // another name is another topic
 	}
-	if s.settings.unknown {
+	if s.settings.Unknown {
 		refuses(s.notChecked(config.Name))
 		return
 	} else if err != nil {
@@ -298,7 +299,7 @@ func (m *topicModel) takeNewID(ctx context.Context, req resource.ModifyPlanReque
 // a taint nor of -replace that they delete, so Delete checks again. c is nil where the cluster cannot be asked.
 func (s *session) checkDelete(c *cluster, state *topicModel) []problem.Problem {
 	name := state.name()
-	protected := s.settings.deletionProtection
+	protected := s.settings.DeletionProtection
 	if !state.DeletionProtection.IsNull() {
 		protected = state.DeletionProtection.ValueBool()
 	}
@@ -347,7 +348,7 @@ func (s *session) before(c *cluster, state, config *topicModel, replaced bool) *
 		return &topic
 	}
 	name := config.name()
-	if replaced || !s.settings.adoptExisting || !s.client.Exists(name) || s.topics.wasRead(name) {
+	if replaced || !s.settings.AdoptExisting || !s.client.Exists(name) || s.topics.wasRead(name) {
 		return nil
 	}
 	wanted, _ := settingsOf(config.Config)
@@ -375,8 +376,8 @@ func (s *session) planTopic(change plan.Change) []problem.Problem {
 // newTopic is what is sent to create a topic.
 func newTopic(topic plan.Topic) kafka.NewTopic {
 	return kafka.NewTopic{
-		Name: topic.Name, Partitions: cmp.Or(topic.Partitions, leftToCluster),
-		ReplicationFactor: cmp.Or(topic.ReplicationFactor, leftToCluster), Settings: topic.Settings,
+		Name: topic.Name, Partitions: cmp.Or(topic.Partitions, tfvalue.ClusterDefault),
+		ReplicationFactor: cmp.Or(topic.ReplicationFactor, tfvalue.ClusterDefault), Settings: topic.Settings,
 	}
 }
 
@@ -401,7 +402,7 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	deleted := s.topics.beginCreate(name)
 	topic, err := s.client.Create(ctx, newTopic(config.topic()))
 	switch {
-	case kafka.IsTopicExists(err) && s.settings.adoptExisting && !deleted:
+	case kafka.IsTopicExists(err) && s.settings.AdoptExisting && !deleted:
 		topic, err = r.adopt(ctx, c, &config)
 		if err != nil {
 			topic = kafka.Topic{} // it was there before Terraform knew it: no state, so nothing can delete it
@@ -488,7 +489,7 @@ func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp
 	s := r.session
 	c, err := s.open(ctx)
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, state.Name)...)
-	if resp.Diagnostics.HasError() || s.settings.unknown {
+	if resp.Diagnostics.HasError() || s.settings.Unknown {
 		return // where the cluster is may not be known yet: the state stays as it is
 	}
 	s.topics.noteRead(state.name())

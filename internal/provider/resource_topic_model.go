@@ -22,11 +22,9 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
-
-// leftToCluster is how a configuration writes that the cluster chooses the replication factor.
-const leftToCluster = -1
 
 // topicModel is a topic as Terraform holds it.
 type topicModel struct {
@@ -60,7 +58,7 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 			"partitions": schema.Int64Attribute{
 				MarkdownDescription: "Number of partitions. Kafka can add partitions but not remove them. Default: " +
 					"the cluster's `num.partitions` at creation, afterwards what the topic has.",
-				CustomType: wholeNumber{},
+				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Computed:   true,
 				Validators: []validator.Int64{int64validator.Between(1, 1<<31-1)},
@@ -69,10 +67,10 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 				MarkdownDescription: "Number of replicas of each partition. A change moves replicas in place and " +
 					"waits as long as `timeouts.update`. Default, or `-1`: the cluster's " +
 					"`default.replication.factor` at creation, afterwards what the topic has.",
-				CustomType: wholeNumber{},
+				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Computed:   true,
-				Validators: []validator.Int64{int64validator.Between(leftToCluster, 1<<15-1), int64validator.NoneOf(0)},
+				Validators: []validator.Int64{int64validator.Between(tfvalue.ClusterDefault, 1<<15-1), int64validator.NoneOf(0)},
 			},
 			"config": schema.MapAttribute{
 				MarkdownDescription: "The topic's own settings, under Kafka's names, such as `\"retention.bytes\"`. " +
@@ -106,7 +104,7 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 				MarkdownDescription: "How much is written to the topic, over all partitions. With it, a plan knows " +
 					"how fast the topic fills the disks, and can warn when segments fill so slowly that data " +
 					"outlives its retention. Nothing is sent to Kafka.",
-				CustomType: wholeNumber{},
+				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Validators: []validator.Int64{int64validator.AtLeast(1)},
 			},
@@ -206,15 +204,7 @@ func (m *topicModel) keepSpelling(state *topicModel) {
 
 // setReservation fills the two computed values of the reserved-size rule.
 func (m *topicModel) setReservation(reserved reservation.Reservation) {
-	m.ReservedBytes, m.ReservationSummary = amountValue(reserved.Amount()), types.StringValue(reserved.String())
-}
-
-// amountValue is an amount as Terraform has it; null when unbounded.
-func amountValue(amount reservation.Amount) types.Int64 {
-	if bytes, bounded := amount.Bounded(); bounded {
-		return types.Int64Value(bytes)
-	}
-	return types.Int64Null()
+	m.ReservedBytes, m.ReservationSummary = tfvalue.Amount(reserved.Amount()), types.StringValue(reserved.String())
 }
 
 // fill brings the model to what the cluster has.
@@ -222,7 +212,7 @@ func (m *topicModel) fill(c *cluster, topic kafka.Topic) {
 	imported := m.Partitions.IsNull()
 	m.ID, m.Name, m.TopicID = types.StringValue(topic.Name), types.StringValue(topic.Name), types.StringValue(topic.ID)
 	m.Partitions = types.Int64Value(topic.Partitions)
-	if m.ReplicationFactor.ValueInt64() != leftToCluster {
+	if m.ReplicationFactor.ValueInt64() != tfvalue.ClusterDefault {
 		m.ReplicationFactor = types.Int64Value(topic.ReplicationFactor)
 	}
 	m.Config = mergeConfig(m.Config, topic, imported)

@@ -10,6 +10,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
@@ -59,7 +60,7 @@ func (s *session) validate(ctx context.Context, c *cluster, change plan.Change) 
 			name, quote(answer))}
 	}
 	found := s.refusal(err, verb, name, change.Settings)
-	if kafka.IsPolicyViolation(err) && s.settings.quota.Enforcement != quota.Error {
+	if kafka.IsPolicyViolation(err) && s.settings.Quota.Enforcement != quota.Error {
 		// KAFKASTORAGE_ENFORCEMENT has to work where a policy enforces the same limit
 		found.Severity = problem.Warning
 	}
@@ -98,7 +99,7 @@ func (s *session) validateSettings(
 // the user may only read.
 func (s *session) notValidated(answer error) []problem.Problem {
 	const title = "The cluster did not validate the whole plan"
-	if s.applies() || s.settings.planValidation == validateOffline || !s.isFirst(title) {
+	if s.applies() || s.settings.PlanValidation == providerconfig.ValidateOffline || !s.isFirst(title) {
 		return nil
 	}
 	why := "This user may only read topics."

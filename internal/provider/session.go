@@ -18,6 +18,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
@@ -25,7 +26,7 @@ import (
 // session is what one provider configuration shares between all calls of its process: the client, the first reading of
 // the cluster, the ledger, and what has been planned and changed so far. It is safe for concurrent use.
 type session struct {
-	settings providerSettings
+	settings providerconfig.Settings
 	client   *kafka.Client // nil where no servers are configured, or they are not known yet
 	applying bool          // Terraform allows deferrals; see applies
 	topics   *nameUse      // of kafkastorage_topic
@@ -61,7 +62,7 @@ type planned struct {
 var errNoServers = errors.New("no bootstrap servers are configured")
 
 // newSession makes a session without touching the network.
-func newSession(settings providerSettings, version string, applying bool) (*session, error) {
+func newSession(settings providerconfig.Settings, version string, applying bool) (*session, error) {
 	s := &session{
 		settings: settings,
 		planned:  map[string]planned{},
@@ -71,11 +72,11 @@ func newSession(settings providerSettings, version string, applying bool) (*sess
 		tiers:    newNameUse(),
 		clients:  newNameUse(),
 	}
-	if settings.unknown || len(settings.kafka.Servers) == 0 {
+	if settings.Unknown || len(settings.Kafka.Servers) == 0 {
 		return s, nil
 	}
-	settings.kafka.Version = version
-	client, err := kafka.New(settings.kafka)
+	settings.Kafka.Version = version
+	client, err := kafka.New(settings.Kafka)
 	if err != nil {
 		return nil, fmt.Errorf("provider configuration: %w", err)
 	}
@@ -120,12 +121,12 @@ func (s *session) open(ctx context.Context) (*cluster, error) {
 }
 
 // newCluster reads a snapshot as plans take it.
-func newCluster(settings providerSettings, snapshot *kafka.Snapshot, capabilities kafka.Capabilities) *cluster {
-	defaults := snapshot.Defaults.Settings.Over(settings.platform.Defaults())
+func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capabilities kafka.Capabilities) *cluster {
+	defaults := snapshot.Defaults.Settings.Over(settings.Platform.Defaults())
 	c := &cluster{snapshot: snapshot, Cluster: plan.Cluster{
-		Platform:    settings.platform,
-		Login:       settings.login(),
-		TopicPrefix: settings.topicPrefix,
+		Platform:    settings.Platform,
+		Login:       settings.Login(),
+		TopicPrefix: settings.TopicPrefix,
 		Topics:      make(map[string]plan.State, len(snapshot.Topics)),
 		NewTopic: plan.State{
 			Partitions: snapshot.Defaults.Partitions, ReplicationFactor: snapshot.Defaults.ReplicationFactor,
@@ -137,7 +138,7 @@ func newCluster(settings providerSettings, snapshot *kafka.Snapshot, capabilitie
 			CheckIntervalMs: capabilities.CheckIntervalMs,
 		},
 	}}
-	if settings.planValidation != validateOffline {
+	if settings.PlanValidation != providerconfig.ValidateOffline {
 		c.Declared = snapshot.Declared
 	}
 	for name, topic := range snapshot.Topics {
@@ -258,7 +259,7 @@ func (s *session) findNow(ctx context.Context, c *cluster, name string) (kafka.T
 func (s *session) unreadable(name string, err error) diag.Diagnostic {
 	return diag.NewErrorDiagnostic(
 		"Topic cannot be read",
-		strings.TrimSpace(fmt.Sprintf("%q: %s\n%s", name, sentence(err), s.settings.missingRight(err))),
+		strings.TrimSpace(fmt.Sprintf("%q: %s\n%s", name, sentence(err), s.settings.MissingPermission(err))),
 	)
 }
 
@@ -271,7 +272,7 @@ func (s *session) moving(ctx context.Context, topic string) bool {
 // asksCluster says whether plans are validated by the cluster: not offline, and not with credentials that only read,
 // because all that they would learn is what they may not do. Nobody applies with such credentials.
 func (s *session) asksCluster(c *cluster) bool {
-	return s.settings.planValidation != validateOffline && (s.applies() || !c.snapshot.ReadOnly)
+	return s.settings.PlanValidation != providerconfig.ValidateOffline && (s.applies() || !c.snapshot.ReadOnly)
 }
 
 // usage is what is known of a topic's size and rate. It is for what is shown, never for a plan.

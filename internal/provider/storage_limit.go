@@ -13,6 +13,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 )
@@ -29,9 +30,9 @@ type accounts struct {
 
 // checkLimit books the most that the topic may take up on the way, and words the verdict.
 func (s *session) checkLimit(ctx context.Context, c *cluster, change plan.Change) []problem.Problem {
-	name, isEnforced := change.After.Name, s.settings.quota.Enforced()
+	name, isEnforced := change.After.Name, s.settings.Quota.Enforced()
 	switch {
-	case c.Counts(name) && s.settings.limitUnknown:
+	case c.Counts(name) && s.settings.LimitUnknown:
 		return s.notChecked(types.StringValue(name))
 	case c.Counts(name):
 	case isEnforced:
@@ -42,7 +43,7 @@ func (s *session) checkLimit(ctx context.Context, c *cluster, change plan.Change
 	withTopic, _ := c.States(name, &change, s.plannedSoFar(name).tiers)
 	verdict, problems := s.book(ctx, c, name, withTopic)
 	if change.Before == nil && verdict.Peak != nil && isEnforced {
-		problems = append(problems, c.CheckReplaced(verdict, s.settings.quota.Limit())...)
+		problems = append(problems, c.CheckReplaced(verdict, s.settings.Quota.Limit())...)
 	}
 	return append(problems, s.checkDefaults(c)...)
 }
@@ -56,7 +57,7 @@ func (s *session) book(
 	name string,
 	states []plan.State,
 ) (quota.Verdict, []problem.Problem) {
-	isMeasured, enforcement := s.settings.quota.Accounting == quota.Measured, s.enforcement()
+	isMeasured, enforcement := s.settings.Quota.Accounting == quota.Measured, s.enforcement()
 	if isMeasured && (enforcement == quota.Off || !c.Grows(name, states)) {
 		return quota.Verdict{}, nil
 	}
@@ -66,13 +67,13 @@ func (s *session) book(
 	}
 	verdict, planned := accounts.book(name, states)
 	logBooked(ctx, verdict, accounts.limit)
-	if !isMeasured && s.settings.quota.Enforced() && verdict.Grows() {
+	if !isMeasured && s.settings.Quota.Enforced() && verdict.Grows() {
 		problems = s.checkView(ctx, c, enforcement)
 	}
 	if !hasError(problems) {
 		problems = append(problems, accounts.CheckLimit(verdict, accounts.limit, enforcement, planned)...)
 	}
-	if verdict.Grows() && s.settings.quota.Enforced() && !s.applies() && s.isFirst("the limit itself") {
+	if verdict.Grows() && s.settings.Quota.Enforced() && !s.applies() && s.isFirst("the limit itself") {
 		problems = append(problems, s.checkWorth(ctx, accounts)...)
 	}
 	return verdict, problems
@@ -84,20 +85,20 @@ func (s *session) checkWorth(ctx context.Context, a *accounts) []problem.Problem
 	if a.limit.Accounting == quota.Measured {
 		problems = a.CheckTrend(a.limit)
 	}
-	if !s.settings.quota.HasCapacity() {
+	if !s.settings.Quota.HasCapacity() {
 		return problems
 	}
 	disks, err := s.client.Disks(ctx)
 	if err != nil {
 		return problems // who may not see the disks is not told about them
 	}
-	return append(problems, a.CheckCapacity(s.settings.quota.Limit(), disks)...)
+	return append(problems, a.CheckCapacity(s.settings.Quota.Limit(), disks)...)
 }
 
 // enforcement is what happens beyond the limit. Sizes on the disks change all the time, so once this process has
 // written, they only warn: an apply would stop half-way.
 func (s *session) enforcement() quota.Enforcement {
-	settings := s.settings.quota
+	settings := s.settings.Quota
 	if settings.Accounting == quota.Measured && settings.Enforcement == quota.Error && s.hasChanged() {
 		return quota.Warn
 	}
@@ -108,10 +109,10 @@ func (s *session) enforcement() quota.Enforcement {
 // environment's counts here. Measured sizes refuse nothing once this process has written.
 func (s *session) enforcementOf(enforce bool) quota.Enforcement {
 	switch {
-	case !enforce, s.settings.quota.Accounting == quota.Measured && s.hasChanged():
+	case !enforce, s.settings.Quota.Accounting == quota.Measured && s.hasChanged():
 		return quota.Off
-	case s.settings.enforcementSource == fromEnvironment:
-		return s.settings.quota.Enforcement
+	case s.settings.EnforcementSource == providerconfig.FromEnvironment:
+		return s.settings.Quota.Enforcement
 	}
 	return quota.Error
 }
@@ -132,7 +133,7 @@ func (s *session) openAccounts(ctx context.Context, c *cluster) (*accounts, []pr
 	if opened != nil {
 		return opened, nil
 	}
-	settings := s.settings.quota
+	settings := s.settings.Quota
 	opened = &accounts{Cluster: &c.Cluster, limit: settings.Limit()}
 	var problems []problem.Problem
 	if settings.Accounting == quota.Measured {
@@ -167,7 +168,7 @@ const titleNoDisks = "Disk usage cannot be read"
 func (s *session) checkDisks(disks quota.Disks, err error) []problem.Problem {
 	found := problem.Problem{Title: titleNoDisks}
 	switch {
-	case err == nil && !s.settings.quota.CanMeasure(disks):
+	case err == nil && !s.settings.Quota.CanMeasure(disks):
 		found.Detail = "Set capacity_bytes in storage_quota to the size of all disks together: brokers report " +
 			"it from Kafka 3.3 on, and these are older."
 	case err == nil && len(disks.Silent) > 0:
@@ -177,11 +178,11 @@ func (s *session) checkDisks(disks quota.Disks, err error) []problem.Problem {
 	case err == nil:
 		return nil
 	case kafka.IsAuthorization(err):
-		found.Detail = "The storage limit is compared with the brokers' disks. " + s.settings.missingRight(err)
+		found.Detail = "The storage limit is compared with the brokers' disks. " + s.settings.MissingPermission(err)
 	default:
 		found.Detail = connectionProblem(err, s.settings).Detail
 	}
-	if s.settings.platform == reservation.ApsaraMQ {
+	if s.settings.Platform == reservation.ApsaraMQ {
 		found.Title, found.Severity = "Storage limit is not checked", problem.Warning
 		found.Detail = "This cluster does not report how full its disks are, so any growth passes.\n" + found.Detail
 	} else if s.enforcement() != quota.Error {
@@ -193,13 +194,13 @@ func (s *session) checkDisks(disks quota.Disks, err error) []problem.Problem {
 // checkCounts refuses a topic that leaves counts to a cluster which does not show its defaults: apply would know no
 // more.
 func (s *session) checkCounts(c *cluster, topic string) []problem.Problem {
-	if !s.settings.quota.Enforced() || !c.Counts(topic) {
+	if !s.settings.Quota.Enforced() || !c.Counts(topic) {
 		return nil
 	}
 	found := problem.Errorf("name", "Storage limit cannot be checked",
 		"%q: set partitions and replication_factor. The cluster's defaults cannot be read without a right. %s",
 		topic, c.Login.Grant(problem.Cluster, "DescribeConfigs"))
-	if s.settings.quota.Enforcement == quota.Warn {
+	if s.settings.Quota.Enforcement == quota.Warn {
 		found.Severity = problem.Warning
 	}
 	return []problem.Problem{found}
@@ -213,12 +214,12 @@ func (s *session) checkDefaults(c *cluster) []problem.Problem {
 		return nil
 	}
 	return []problem.Problem{problem.Warnf("", title, "What a topic does not set itself is taken from the platform's "+
-		"defaults, so reservations may be wrong. %s", s.settings.missingRight(denied))}
+		"defaults, so reservations may be wrong. %s", s.settings.MissingPermission(denied))}
 }
 
 // notChecked warns that a topic depends on values that are known only after apply.
 func (s *session) notChecked(name types.String) []problem.Problem {
-	if !s.settings.quota.Enforced() && !s.settings.limitUnknown {
+	if !s.settings.Quota.Enforced() && !s.settings.LimitUnknown {
 		return nil
 	}
 	return []problem.Problem{problem.Warnf("name", "Storage limit is checked during apply",

@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+package functions
 
 import (
 	"context"
@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
 var (
@@ -117,12 +118,12 @@ func (reservationFunction) Run(ctx context.Context, req function.RunRequest, res
 		resp.Error = funcErr
 		return
 	}
-	resp.Error = resp.Result.Set(ctx, reservationParts(computed))
+	resp.Error = resp.Result.Set(ctx, ReservationParts(computed))
 }
 
-// reservationParts are the parts of a reservation as Terraform has them; byte
+// ReservationParts are the parts of a reservation as Terraform has them; byte
 // counts and segments are null when nothing bounds the topic.
-func reservationParts(computed reservation.Reservation) types.Object {
+func ReservationParts(computed reservation.Reservation) types.Object {
 	bounded := func(n int64) types.Int64 {
 		if computed.Unbounded {
 			return types.Int64Null()
@@ -140,7 +141,7 @@ func reservationParts(computed reservation.Reservation) types.Object {
 		"reserved_bytes":      bounded(computed.ReservedBytes),
 		"unbounded":           types.BoolValue(computed.Unbounded),
 		"tiered":              types.BoolValue(computed.Tiered),
-		"remote_bytes":        amountValue(computed.Remote),
+		"remote_bytes":        tfvalue.Amount(computed.Remote),
 	})
 }
 

@@ -1,18 +1,15 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+package functions
 
 import (
 	"errors"
 	"maps"
-	"slices"
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/terraform-plugin-framework/attr"
-	"github.com/hashicorp/terraform-plugin-framework/datasource"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
@@ -47,9 +44,9 @@ func TestReadTimeline_Refuses(t *testing.T) {
 	} {
 		all := inputs{"throughput_bytes_per_second": whole(1000)}
 		maps.Copy(all, tt.inputs)
-		_, err := readTimeline(all, timelineDefaults{platform: "kafka"})
-		var refused *timelineError
-		if !errors.As(err, &refused) || refused.input != tt.input || !strings.Contains(err.Error(), tt.says) {
+		_, err := ReadTimeline(all, TimelineDefaults{Platform: "kafka"})
+		var refused *TimelineError
+		if !errors.As(err, &refused) || refused.Input != tt.input || !strings.Contains(err.Error(), tt.says) {
 			t.Errorf("%v: got %v, want %s refused with %q", tt.inputs, err, tt.input, tt.says)
 		}
 	}
@@ -66,7 +63,7 @@ func TestReadTimeline_Rate(t *testing.T) {
 		if tt.declared > 0 {
 			given["throughput_bytes_per_second"] = types.Int64Value(tt.declared)
 		}
-		input, err := readTimeline(given, timelineDefaults{platform: "kafka", bytesPerSecond: &tt.measured})
+		input, err := ReadTimeline(given, TimelineDefaults{Platform: "kafka", BytesPerSecond: &tt.measured})
 		if err != nil || input.scenario.BytesPerSecond != tt.want {
 			t.Errorf("%+v: %d bytes per second, %v", tt, input.scenario.BytesPerSecond, err)
 		}
@@ -76,10 +73,10 @@ func TestReadTimeline_Rate(t *testing.T) {
 // The daily run of ApsaraMQ is at 04:00 in the time zone of the start, in which the answer is given.
 func TestReadTimeline_TimeZone(t *testing.T) {
 	t.Parallel()
-	input, err := readTimeline(inputs{
+	input, err := ReadTimeline(inputs{
 		"platform": types.StringValue(apsaraMQ), "throughput_bytes_per_second": types.Int64Value(8192),
 		"start": types.StringValue("2026-01-01T00:00:00+08:00"),
-	}, timelineDefaults{})
+	}, TimelineDefaults{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,26 +86,5 @@ func TestReadTimeline_TimeZone(t *testing.T) {
 	}
 	if late := input.moment(retention.Never); !late.IsNull() {
 		t.Errorf("never is %s", late)
-	}
-}
-
-// The data source has the inputs that are read, and computes what the function returns.
-func TestRetentionTimeline_SchemaAndReaderAgree(t *testing.T) {
-	t.Parallel()
-	var resp datasource.SchemaResponse
-	newRetentionTimelineDataSource().Schema(t.Context(), datasource.SchemaRequest{}, &resp)
-	var read, computed []string
-	for _, name := range slices.Sorted(maps.Keys(resp.Schema.Attributes)) {
-		if resp.Schema.Attributes[name].IsComputed() {
-			computed = append(computed, name)
-		} else if name != "topic" && name != "wait_for" {
-			read = append(read, name)
-		}
-	}
-	if diff := cmp.Diff(timelineInputs, read); diff != "" {
-		t.Error(diff)
-	}
-	if diff := cmp.Diff(slices.Sorted(maps.Keys(timelineTypes)), computed); diff != "" {
-		t.Error(diff)
 	}
 }

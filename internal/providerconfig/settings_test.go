@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+package providerconfig
 
 import (
 	"fmt"
@@ -21,9 +21,9 @@ import (
 )
 
 // readSettings reads a provider block, written as JSON, in an environment such as "KAFKA_SASL_USERNAME=u".
-func readSettings(t *testing.T, block, environment string) (providerSettings, string) {
+func readSettings(t *testing.T, block, environment string) (Settings, string) {
 	t.Helper()
-	config := tfsdk.Config{Schema: providerSchema()}
+	config := tfsdk.Config{Schema: Schema()}
 	var err error
 	value := tfprotov6.DynamicValue{JSON: []byte("{" + block + "}")}
 	if config.Raw, err = value.Unmarshal(config.Schema.Type().TerraformType(t.Context())); err != nil {
@@ -34,7 +34,7 @@ func readSettings(t *testing.T, block, environment string) (providerSettings, st
 		name, text, _ := strings.Cut(variable, "=")
 		variables[name] = text
 	}
-	settings, diags := readProviderSettings(t.Context(), config, func(name string) string { return variables[name] })
+	settings, diags := Read(t.Context(), config, func(name string) string { return variables[name] })
 	var errors []string
 	for _, each := range diags {
 		errors = append(errors, each.Detail())
@@ -45,24 +45,24 @@ func readSettings(t *testing.T, block, environment string) (providerSettings, st
 func TestConnectionSettings(t *testing.T) {
 	t.Parallel()
 	secret := kafka.NewSecret
-	login := func(login kafka.SASL) func(*providerSettings) {
-		return func(s *providerSettings) { s.kafka.SASL = &login }
+	login := func(login kafka.SASL) func(*Settings) {
+		return func(s *Settings) { s.Kafka.SASL = &login }
 	}
-	tls := func(tls *kafka.TLS) func(*providerSettings) {
-		return func(s *providerSettings) { s.kafka.TLS = tls }
+	tls := func(tls *kafka.TLS) func(*Settings) {
+		return func(s *Settings) { s.Kafka.TLS = tls }
 	}
-	servers := func(servers ...string) func(*providerSettings) {
-		return func(s *providerSettings) { s.kafka.Servers = servers }
+	servers := func(servers ...string) func(*Settings) {
+		return func(s *Settings) { s.Kafka.Servers = servers }
 	}
-	oauth := func(oauth kafka.OAuth) func(*providerSettings) {
+	oauth := func(oauth kafka.OAuth) func(*Settings) {
 		return login(kafka.SASL{Mechanism: kafka.OAuthBearer, OAuth: oauth})
 	}
-	aws := func(aws kafka.AWS) func(*providerSettings) {
+	aws := func(aws kafka.AWS) func(*Settings) {
 		return login(kafka.SASL{Mechanism: kafka.AWSIAM, AWS: aws})
 	}
 	for _, test := range []struct {
 		block, environment string
-		want               func(*providerSettings) // changes the defaults
+		want               func(*Settings) // changes the defaults
 	}{
 		{},
 		{
@@ -89,32 +89,32 @@ func TestConnectionSettings(t *testing.T) {
 		{
 			block:       `"request_timeout": "5s", "client_id": "c"`,
 			environment: "KAFKASTORAGE_REQUEST_TIMEOUT=1s",
-			want:        func(s *providerSettings) { s.kafka.RequestTimeout, s.kafka.ClientID = 5*time.Second, "c" },
+			want:        func(s *Settings) { s.Kafka.RequestTimeout, s.Kafka.ClientID = 5*time.Second, "c" },
 		},
 		{
 			block: `"platform": "msk", "advice": false, "adopt_existing": true`,
 			environment: "KAFKASTORAGE_DELETION_PROTECTION=true KAFKASTORAGE_PLAN_VALIDATION=offline " +
 				"KAFKASTORAGE_ADOPT_EXISTING=false",
-			want: func(s *providerSettings) {
-				s.platform, s.planValidation = reservation.MSK, validateOffline
-				s.advice, s.adoptExisting, s.deletionProtection = false, true, true
+			want: func(s *Settings) {
+				s.Platform, s.PlanValidation = reservation.MSK, ValidateOffline
+				s.Advice, s.AdoptExisting, s.DeletionProtection = false, true, true
 			},
 		},
 
 		{
 			block:       `"storage_quota": {"capacity_bytes": 9223372036854775807, "enforcement": "error"}`,
 			environment: "KAFKASTORAGE_ENFORCEMENT=warn KAFKASTORAGE_CAPACITY_BYTES=1 KAFKASTORAGE_LIMIT_PERCENT=100",
-			want: func(s *providerSettings) {
-				s.quota = quota.Settings{CapacityBytes: 1<<63 - 1, LimitPercent: 100, Enforcement: quota.Warn}
-				s.enforcementSource = fromEnvironment
+			want: func(s *Settings) {
+				s.Quota = quota.Settings{CapacityBytes: 1<<63 - 1, LimitPercent: 100, Enforcement: quota.Warn}
+				s.EnforcementSource = FromEnvironment
 			},
 		},
 		{
 			block:       `"storage_quota": {"enforcement": "warn"}`,
 			environment: "KAFKASTORAGE_CAPACITY_BYTES=1",
-			want: func(s *providerSettings) {
-				s.quota.CapacityBytes, s.quota.Enforcement = 1, quota.Warn
-				s.configured, s.enforcementSource = quota.Warn, fromConfiguration
+			want: func(s *Settings) {
+				s.Quota.CapacityBytes, s.Quota.Enforcement = 1, quota.Warn
+				s.configured, s.EnforcementSource = quota.Warn, FromConfiguration
 			},
 		},
 
@@ -181,24 +181,24 @@ func TestConnectionSettings(t *testing.T) {
 			want: aws(kafka.AWS{Profile: "p", RoleARN: "arn", WebIdentityTokenFile: "f"}),
 		},
 	} {
-		want := providerSettings{
-			kafka: kafka.Config{
+		want := Settings{
+			Kafka: kafka.Config{
 				ClientID:       "terraform-provider-kafkastorage",
 				RequestTimeout: kafka.DefaultRequestTimeout,
 				TLS:            &kafka.TLS{},
 			},
-			platform:          reservation.Kafka,
-			quota:             quota.Settings{LimitPercent: 85, Enforcement: quota.Error},
+			Platform:          reservation.Kafka,
+			Quota:             quota.Settings{LimitPercent: 85, Enforcement: quota.Error},
 			configured:        quota.Error,
-			enforcementSource: fromDefault,
-			advice:            true,
-			planValidation:    validateAtBroker,
+			EnforcementSource: FromDefault,
+			Advice:            true,
+			PlanValidation:    ValidateAtBroker,
 		}
 		if test.want != nil {
 			test.want(&want)
 		}
 		got, err := readSettings(t, test.block, test.environment)
-		diff := cmp.Diff(want, got, cmp.AllowUnexported(providerSettings{}),
+		diff := cmp.Diff(want, got, cmp.AllowUnexported(Settings{}),
 			cmp.Transformer("reveal", kafka.Secret.Reveal), cmpopts.EquateEmpty())
 		if err != "" || diff != "" {
 			t.Errorf("{%s} %s: %s\n%s", test.block, test.environment, err, diff)
@@ -293,8 +293,8 @@ func TestConnectionSettings_Accounting(t *testing.T) {
 			if tt.err == "" || !strings.Contains(err, tt.err) {
 				t.Errorf("%s %s: error %q, want %q", block, tt.environment, err, tt.err)
 			}
-		} else if got.quota.Accounting != tt.want || got.quota.Enforced() != tt.enforced {
-			t.Errorf("%s %s: %+v", block, tt.environment, got.quota)
+		} else if got.Quota.Accounting != tt.want || got.Quota.Enforced() != tt.enforced {
+			t.Errorf("%s %s: %+v", block, tt.environment, got.Quota)
 		}
 	}
 }

@@ -1,7 +1,8 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+// Package tfvalue converts between Go values and Terraform values.
+package tfvalue
 
 import (
 	"context"
@@ -15,19 +16,21 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-framework/types/basetypes"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 )
 
 // numberPrecision is Terraform's own for numbers, in bits: whole numbers of any
 // size that occurs here stay exact.
 const numberPrecision = 512
 
-// number is a whole number of any size, exact.
-func number(n *big.Int) types.Number {
+// Number is a whole number of any size, exact.
+func Number(n *big.Int) types.Number {
 	return types.NumberValue(new(big.Float).SetPrec(numberPrecision).SetInt(n))
 }
 
-// decimal is a decimal text as a number, as Terraform itself would read it.
-func decimal(text string) types.Number {
+// Decimal is a decimal text as a number, as Terraform itself would read it.
+func Decimal(text string) types.Number {
 	parsed, _, err := big.ParseFloat(text, 10, numberPrecision, big.ToNearestEven)
 	if err != nil {
 		return types.NumberNull()
@@ -35,18 +38,18 @@ func decimal(text string) types.Number {
 	return types.NumberValue(parsed)
 }
 
-// wholeNumber is an int64 whose error for other numbers, such as 10 / 4, is about the number and not about the
+// WholeNumber is an int64 whose error for other numbers, such as 10 / 4, is about the number and not about the
 // provider: the framework's own type fails while it converts, before any validator.
-type wholeNumber struct{ basetypes.Int64Type }
+type WholeNumber struct{ basetypes.Int64Type }
 
 // Equal accepts the type of its values, which are plain ones.
-func (t wholeNumber) Equal(other attr.Type) bool {
-	_, same := other.(wholeNumber)
+func (t WholeNumber) Equal(other attr.Type) bool {
+	_, same := other.(WholeNumber)
 	return same || t.Int64Type.Equal(other)
 }
 
 // ValueFromTerraform converts what [wholeNumber.Validate] refuses to an unknown value.
-func (t wholeNumber) ValueFromTerraform(ctx context.Context, in tftypes.Value) (attr.Value, error) {
+func (t WholeNumber) ValueFromTerraform(ctx context.Context, in tftypes.Value) (attr.Value, error) {
 	if value, err := t.Int64Type.ValueFromTerraform(ctx, in); err == nil {
 		return value, nil
 	}
@@ -54,7 +57,7 @@ func (t wholeNumber) ValueFromTerraform(ctx context.Context, in tftypes.Value) (
 }
 
 // Validate is called after the conversion.
-func (t wholeNumber) Validate(ctx context.Context, in tftypes.Value, at path.Path) diag.Diagnostics {
+func (t WholeNumber) Validate(ctx context.Context, in tftypes.Value, at path.Path) diag.Diagnostics {
 	if _, err := t.Int64Type.ValueFromTerraform(ctx, in); err == nil {
 		return nil
 	}
@@ -70,11 +73,40 @@ func (t wholeNumber) Validate(ctx context.Context, in tftypes.Value, at path.Pat
 	return diag.Diagnostics{diag.NewAttributeErrorDiagnostic(at, title, fmt.Sprintf("%s %s.", at, detail))}
 }
 
-// texts are strings; never null, so that they can be counted.
-func texts(values []string) []types.String {
+// Strings are strings; never null, so that they can be counted.
+func Strings(values []string) []types.String {
 	out := make([]types.String, 0, len(values))
 	for _, value := range values {
 		out = append(out, types.StringValue(value))
 	}
 	return out
+}
+
+// Amount is an amount as Terraform has it; null when unbounded.
+func Amount(amount reservation.Amount) types.Int64 {
+	if bytes, bounded := amount.Bounded(); bounded {
+		return types.Int64Value(bytes)
+	}
+	return types.Int64Null()
+}
+
+// ClusterDefault is how a configuration writes that the cluster chooses the replication factor.
+const ClusterDefault = -1
+
+// Names turns typed words into strings.
+func Names[T ~string](words []T) []string {
+	texts := make([]string, 0, len(words))
+	for _, word := range words {
+		texts = append(texts, string(word))
+	}
+	return texts
+}
+
+// IsNull says that a value is absent.
+func IsNull(value attr.Value) bool {
+	if value == nil || value.IsNull() {
+		return true
+	}
+	dynamic, ok := value.(types.Dynamic)
+	return ok && dynamic.IsUnderlyingValueNull()
 }

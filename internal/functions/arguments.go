@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+package functions
 
 import (
 	"fmt"
@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -85,7 +86,7 @@ func countArgument(
 	if err != nil {
 		return 0, err
 	}
-	if !given || name == "replication_factor" && text == fmt.Sprint(leftToCluster) {
+	if !given || name == "replication_factor" && text == fmt.Sprint(tfvalue.ClusterDefault) {
 		if text, given = defaults[defaultKey]; !given {
 			return 0, fmt.Errorf(
 				"%s is missing: set it in the topic, or %q in the cluster's defaults",
@@ -105,7 +106,7 @@ func countArgument(
 // elements count as not written.
 func settingsArgument(name string, value attr.Value) (topicconfig.Settings, error) {
 	settings := topicconfig.Settings{}
-	if isNull(value) {
+	if tfvalue.IsNull(value) {
 		return settings, nil
 	}
 	elements, ok := elementsOf(value)
@@ -153,7 +154,7 @@ func elementsOf(value attr.Value) (map[string]attr.Value, bool) {
 // textOf reads a string, number or boolean as Kafka would be sent it; given is
 // false for what is null or absent.
 func textOf(name string, value attr.Value) (text string, given bool, err error) {
-	if isNull(value) {
+	if tfvalue.IsNull(value) {
 		return "", false, nil
 	}
 	switch v := value.(type) {
@@ -180,13 +181,4 @@ func decimalText(number types.Number) string {
 	}
 	text := n.Text('f', 20)
 	return strings.TrimRight(text, "0")
-}
-
-// isNull says that a value is absent.
-func isNull(value attr.Value) bool {
-	if value == nil || value.IsNull() {
-		return true
-	}
-	dynamic, ok := value.(types.Dynamic)
-	return ok && dynamic.IsUnderlyingValueNull()
 }

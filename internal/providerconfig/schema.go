@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+package providerconfig
 
 import (
 	"strings"
@@ -14,6 +14,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
 // argumentKind is the type of an argument.
@@ -127,7 +128,7 @@ const (
 	envBootstrapServers   = "KAFKASTORAGE_BOOTSTRAP_SERVERS"
 	envIncumbentServers   = "KAFKA_BOOTSTRAP_SERVERS"
 	envIncumbentMechanism = "KAFKA_SASL_MECHANISM"
-	envEnforcement        = "KAFKASTORAGE_ENFORCEMENT"
+	EnvEnforcement        = "KAFKASTORAGE_ENFORCEMENT"
 	envAdoptExisting      = "KAFKASTORAGE_ADOPT_EXISTING"
 )
 
@@ -146,8 +147,8 @@ func variablesOf(name string) []string {
 	return nil
 }
 
-// environmentHint names the variables of an argument of the provider block.
-func environmentHint(argument string) string {
+// EnvironmentHint names the variables of an argument of the provider block.
+func EnvironmentHint(argument string) string {
 	if variables := variablesOf(argument); len(variables) > 0 {
 		return " (or " + strings.Join(variables, " or ") + " in the environment)"
 	}
@@ -156,15 +157,15 @@ func environmentHint(argument string) string {
 
 // choices are the arguments that take one of some words.
 var choices = map[string][]string{
-	"platform":                  names(reservation.Platforms()),
-	"plan_validation":           {string(validateAtBroker), string(validateOffline)},
-	"storage_quota.enforcement": names(quota.Enforcements()),
-	"storage_quota.accounting":  names(quota.Accountings()),
+	"platform":                  tfvalue.Names(reservation.Platforms()),
+	"plan_validation":           {string(ValidateAtBroker), string(ValidateOffline)},
+	"storage_quota.enforcement": tfvalue.Names(quota.Enforcements()),
+	"storage_quota.accounting":  tfvalue.Names(quota.Accountings()),
 }
 
-// providerSchema describes the provider block. tls, sasl and storage_quota are blocks because Terraform ignores
+// Schema describes the provider block. tls, sasl and storage_quota are blocks because Terraform ignores
 // misspelt names in the object of a nested attribute.
-func providerSchema() schema.Schema {
+func Schema() schema.Schema {
 	block := func(name, description string) schema.SingleNestedBlock {
 		return schema.SingleNestedBlock{MarkdownDescription: description, Attributes: argumentsIn(name + ".")}
 	}
@@ -216,7 +217,7 @@ func argumentsIn(block string) map[string]schema.Attribute {
 			positive := []validator.Int64{int64validator.AtLeast(1)}
 			attributes[name] = schema.Int64Attribute{
 				MarkdownDescription: text,
-				CustomType:          wholeNumber{},
+				CustomType:          tfvalue.WholeNumber{},
 				Optional:            true,
 				Validators:          positive,
 			}
@@ -224,7 +225,7 @@ func argumentsIn(block string) map[string]schema.Attribute {
 			percentage := []validator.Int64{int64validator.Between(1, 100)}
 			attributes[name] = schema.Int64Attribute{
 				MarkdownDescription: text,
-				CustomType:          wholeNumber{},
+				CustomType:          tfvalue.WholeNumber{},
 				Optional:            true,
 				Validators:          percentage,
 			}
@@ -243,13 +244,4 @@ func argumentsIn(block string) map[string]schema.Attribute {
 		}
 	}
 	return attributes
-}
-
-// names turns typed words into strings.
-func names[T ~string](words []T) []string {
-	texts := make([]string, 0, len(words))
-	for _, word := range words {
-		texts = append(texts, string(word))
-	}
-	return texts
 }

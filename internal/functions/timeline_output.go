@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+package functions
 
 import (
 	"time"
@@ -23,8 +23,8 @@ var (
 	}
 	worstMessageAgeTypes = map[string]attr.Type{"ms": types.Int64Type, "text": types.StringType}
 
-	// timelineTypes are what the function returns and the data source computes.
-	timelineTypes = map[string]attr.Type{
+	// TimelineTypes are what the function returns and the data source computes.
+	TimelineTypes = map[string]attr.Type{
 		"summary":            types.StringType,
 		"first_message_gone": types.ObjectType{AttrTypes: firstMessageGoneTypes},
 		"worst_message_age":  types.ObjectType{AttrTypes: worstMessageAgeTypes},
@@ -36,8 +36,8 @@ var (
 	}
 )
 
-// timelineOutputs computes a timeline.
-func timelineOutputs(input timelineInput) map[string]attr.Value {
+// TimelineOutputs computes a timeline.
+func TimelineOutputs(input Timeline) map[string]attr.Value {
 	timeline := retention.Forecast(input.scenario)
 	events := []attr.Value{}
 	for _, event := range timeline.Events() {
@@ -89,7 +89,7 @@ func limitValue(limit retention.Limit) types.Int64 {
 }
 
 // moment is null for one that cannot be written, because it is after the year 9999.
-func (i timelineInput) moment(ms int64) types.String {
+func (i Timeline) moment(ms int64) types.String {
 	at := time.UnixMilli(ms).In(i.zone)
 	if at.Year() > 9999 {
 		return types.StringNull()

@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+package functions
 
 import (
 	"context"
@@ -12,6 +12,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/function"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
@@ -90,7 +91,7 @@ func (formatBytesFunction) Definition(
 			"With `\"readable\"`, prints one decimal of the largest unit, as the messages of a plan do: `4.6 GiB`.",
 		Parameters: []function.Parameter{
 			function.Int64Parameter{
-				Name: "bytes", CustomType: wholeNumber{}, MarkdownDescription: "The number of bytes.",
+				Name: "bytes", CustomType: tfvalue.WholeNumber{}, MarkdownDescription: "The number of bytes.",
 			},
 		},
 		VariadicParameter: function.StringParameter{
@@ -136,10 +137,10 @@ func (segmentCountFunction) Definition(
 			"one that is being written.",
 		Parameters: []function.Parameter{
 			function.Int64Parameter{
-				Name: "retention_bytes", CustomType: wholeNumber{}, MarkdownDescription: "retention.bytes, 0 or more.",
+				Name: "retention_bytes", CustomType: tfvalue.WholeNumber{}, MarkdownDescription: "retention.bytes, 0 or more.",
 			},
 			function.Int64Parameter{
-				Name: "segment_bytes", CustomType: wholeNumber{}, MarkdownDescription: "segment.bytes, 1 or more.",
+				Name: "segment_bytes", CustomType: tfvalue.WholeNumber{}, MarkdownDescription: "segment.bytes, 1 or more.",
 			},
 		},
 		Return: function.Int64Return{},

@@ -1,7 +1,8 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+// Package server serves a provider over the Terraform plugin protocol.
+package server
 
 import (
 	"context"
@@ -13,13 +14,13 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 )
 
-// NewServer serves a provider as the framework's own server does, and answers one fault of it: to be able to cancel all
+// New serves a provider as the framework's own server does, and answers one fault of it: to be able to cancel all
 // calls, it keeps the context of each until the process stops, and with it the loggers and the gRPC stream, about 30
 // KiB for each call. See registerContext in the framework's internal/proto6server/serve.go (1.19).
 //
 // Cancelling a context frees nothing, so each call that Terraform makes for each object gets one that forgets its
 // parent.
-func NewServer(p provider.Provider) tfprotov6.ProviderServer {
+func New(p provider.Provider) tfprotov6.ProviderServer {
 	//nolint:forcetypeassert // with a framework that can do less every test fails
 	return server{providerserver.NewProtocol6(p)().(frameworkServer)}
 }

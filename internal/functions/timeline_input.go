@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+package functions
 
 import (
 	"errors"
@@ -16,6 +16,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -25,36 +26,36 @@ import (
 const apsaraMQ = string(reservation.ApsaraMQ)
 
 // timelinePlatforms are the platforms whose rules a timeline knows.
-var timelinePlatforms = names(reservation.Platforms())
+var timelinePlatforms = tfvalue.Names(reservation.Platforms())
 
-// timelineInputs are the inputs that the data source and the function share.
-var timelineInputs = []string{
+// TimelineInputs are the inputs that the data source and the function share.
+var TimelineInputs = []string{
 	"config", "disk_used_percent", "partitions", "platform", "start", "stop", "throughput_bytes_per_second",
 	"tiered_from", "version",
 }
 
-// timelineError is an input that cannot be used.
-type timelineError struct {
-	input  string
+// TimelineError is an input that cannot be used.
+type TimelineError struct {
+	Input  string
 	reason error
 }
 
-func (e *timelineError) Error() string { return fmt.Sprintf("%s: %v", e.input, e.reason) }
+func (e *TimelineError) Error() string { return fmt.Sprintf("%s: %v", e.Input, e.reason) }
 
-func (e *timelineError) Unwrap() error { return e.reason }
+func (e *TimelineError) Unwrap() error { return e.reason }
 
-// timelineDefaults are what a timeline starts from where its inputs say nothing.
-type timelineDefaults struct {
-	platform        string
-	settings        topicconfig.Settings // in force on the cluster; nil: the platform's own
-	partitions      int64
-	bytesPerSecond  *int64 // measured; nil: not known
-	version         topicconfig.Version
-	checkMs, taskMs int64
+// TimelineDefaults are what a timeline starts from where its inputs say nothing.
+type TimelineDefaults struct {
+	Platform        string
+	Settings        topicconfig.Settings // in force on the cluster; nil: the platform's own
+	Partitions      int64
+	BytesPerSecond  *int64 // measured; nil: not known
+	Version         topicconfig.Version
+	CheckMs, TaskMs int64
 }
 
-// timelineInput is what a timeline is made of. Its moments are told in the time zone of the start.
-type timelineInput struct {
+// Timeline is what a timeline is made of. Its moments are told in the time zone of the start.
+type Timeline struct {
 	scenario retention.Scenario
 	zone     *time.Location
 }
@@ -67,36 +68,36 @@ type timelineReader struct {
 
 func (r *timelineReader) fail(input string, err error) {
 	if r.err == nil && err != nil {
-		r.err = &timelineError{input, err}
+		r.err = &TimelineError{input, err}
 	}
 }
 
-// readTimeline reads the inputs. The error is a [*timelineError].
-func readTimeline(attributes map[string]attr.Value, assumed timelineDefaults) (timelineInput, error) {
+// ReadTimeline reads the inputs. The error is a [*timelineError].
+func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (Timeline, error) {
 	r := &timelineReader{attributes: attributes}
 	for _, name := range slices.Sorted(maps.Keys(attributes)) {
-		if !slices.Contains(timelineInputs, name) {
-			r.fail(name, fmt.Errorf("there is no such input: use one of %s", strings.Join(timelineInputs, ", ")))
+		if !slices.Contains(TimelineInputs, name) {
+			r.fail(name, fmt.Errorf("there is no such input: use one of %s", strings.Join(TimelineInputs, ", ")))
 		}
 	}
-	platform := r.text("platform", assumed.platform)
+	platform := r.text("platform", assumed.Platform)
 	if !slices.Contains(timelinePlatforms, platform) {
 		r.fail("platform", fmt.Errorf("use one of %s, not %q", strings.Join(timelinePlatforms, ", "), platform))
 	}
-	if assumed.settings == nil {
-		assumed.settings = reservation.Platform(platform).Defaults()
+	if assumed.Settings == nil {
+		assumed.Settings = reservation.Platform(platform).Defaults()
 	}
 	start, stop := r.moment("start", time.Unix(0, 0).UTC()), r.moment("stop", time.Time{})
-	partitions := r.whole("partitions", max(1, assumed.partitions), 1)
+	partitions := r.whole("partitions", max(1, assumed.Partitions), 1)
 	s := retention.Scenario{
-		Rules: r.rules(assumed.settings), Version: assumed.version,
+		Rules: r.rules(assumed.Settings), Version: assumed.Version,
 		Start: start.UnixMilli(), TieredFrom: r.moment("tiered_from", start).UnixMilli(),
-		CheckMs: assumed.checkMs, TaskMs: assumed.taskMs,
+		CheckMs: assumed.CheckMs, TaskMs: assumed.TaskMs,
 	}
 	if r.given("throughput_bytes_per_second") {
 		s.BytesPerSecond = max(1, r.whole("throughput_bytes_per_second", 0, 1)/partitions)
-	} else if assumed.bytesPerSecond != nil && *assumed.bytesPerSecond > 0 { // 0 tells nothing of what will come
-		s.BytesPerSecond = max(1, *assumed.bytesPerSecond/partitions)
+	} else if assumed.BytesPerSecond != nil && *assumed.BytesPerSecond > 0 { // 0 tells nothing of what will come
+		s.BytesPerSecond = max(1, *assumed.BytesPerSecond/partitions)
 	}
 	if r.given("stop") {
 		if s.Stop = stop.UnixMilli(); s.Stop <= s.Start {
@@ -121,7 +122,7 @@ func readTimeline(attributes map[string]attr.Value, assumed timelineDefaults) (t
 	} else if r.given("disk_used_percent") {
 		r.fail("disk_used_percent", fmt.Errorf("needs platform = %q", apsaraMQ))
 	}
-	return timelineInput{s, time.FixedZone("", offset)}, r.err
+	return Timeline{s, time.FixedZone("", offset)}, r.err
 }
 
 // rules reads config over the settings that a topic has without it.
@@ -136,7 +137,7 @@ func (r *timelineReader) rules(settings topicconfig.Settings) retention.Rules {
 	return rules
 }
 
-func (r *timelineReader) given(name string) bool { return !isNull(r.attributes[name]) }
+func (r *timelineReader) given(name string) bool { return !tfvalue.IsNull(r.attributes[name]) }
 
 func (r *timelineReader) text(name, fallback string) string {
 	text, given, err := textOf(name, r.attributes[name])

@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+package providerconfig
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
 // tls reads how connections are encrypted; nil where they are not.
@@ -24,7 +25,7 @@ func (r *settingsReader) tls() *kafka.TLS {
 	}
 	if !enabled {
 		// A variable that is left over in a pipeline must not send passwords unencrypted in silence.
-		if r.source["tls.ca_pem"] == fromConfiguration || r.source["tls.certificate_pem"] == fromConfiguration {
+		if r.source["tls.ca_pem"] == FromConfiguration || r.source["tls.certificate_pem"] == FromConfiguration {
 			r.invalid("tls.enabled", "false", "true where the tls block has certificates")
 		}
 		return nil
@@ -53,12 +54,12 @@ func (r *settingsReader) sasl() *kafka.SASL {
 	case word == "" && !asked:
 		return nil
 	case word == "" && login.Username != "":
-		mechanism, r.source["sasl.mechanism"] = kafka.Plain, fromDefault
+		mechanism, r.source["sasl.mechanism"] = kafka.Plain, FromDefault
 	case word == "":
 		r.missing("sasl.mechanism", "sasl")
 		return nil
 	case !known:
-		r.invalid("sasl.mechanism", word, "one of "+strings.Join(names(kafka.Mechanisms()), ", "))
+		r.invalid("sasl.mechanism", word, "one of "+strings.Join(tfvalue.Names(kafka.Mechanisms()), ", "))
 		return nil
 	}
 	login.Mechanism = mechanism
@@ -113,10 +114,10 @@ func (r *settingsReader) oneOf(arguments ...string) string {
 	configured, first := "", ""
 	for _, argument := range arguments {
 		switch r.text(argument); {
-		case r.source[argument] == fromConfiguration && configured != "":
+		case r.source[argument] == FromConfiguration && configured != "":
 			r.diags.AddAttributeError(argumentPath(argument), "Provider settings exclude each other",
 				fmt.Sprintf("Remove %s or %s.", argument, configured))
-		case r.source[argument] == fromConfiguration:
+		case r.source[argument] == FromConfiguration:
 			configured = argument
 		case r.source[argument] != "" && first == "":
 			first = argument

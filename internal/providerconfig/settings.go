@@ -1,7 +1,8 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+// Package providerconfig defines the provider block and reads it, with environment variables and defaults.
+package providerconfig
 
 import (
 	"cmp"
@@ -30,93 +31,93 @@ import (
 
 // Where a setting comes from, where it is not the name of a variable.
 const (
-	fromDefault       = "default"
-	fromConfiguration = "configuration"
-	fromEnvironment   = "environment"
+	FromDefault       = "default"
+	FromConfiguration = "configuration"
+	FromEnvironment   = "environment"
 )
 
-// planValidation says whether the cluster also validates the plan.
-type planValidation string
+// PlanValidation says whether the cluster also validates the plan.
+type PlanValidation string
 
 const (
-	// validateAtBroker sends planned changes to the cluster with validate-only and checks permissions.
-	validateAtBroker planValidation = "broker"
-	// validateOffline only reads the cluster.
-	validateOffline planValidation = "offline"
+	// ValidateAtBroker sends planned changes to the cluster with validate-only and checks permissions.
+	ValidateAtBroker PlanValidation = "broker"
+	// ValidateOffline only reads the cluster.
+	ValidateOffline PlanValidation = "offline"
 )
 
-// providerSettings is the provider block, completed from the environment and with defaults.
-type providerSettings struct {
-	kafka    kafka.Config
-	platform reservation.Platform
-	quota    quota.Settings
-	// topicPrefix is what the names of the topics begin with that the storage limit counts; empty: all do.
-	topicPrefix string
+// Settings is the provider block, completed from the environment and with defaults.
+type Settings struct {
+	Kafka    kafka.Config
+	Platform reservation.Platform
+	Quota    quota.Settings
+	// TopicPrefix is what the names of the topics begin with that the storage limit counts; empty: all do.
+	TopicPrefix string
 	// configured is the enforcement without the environment; enforcementSource says where the one in quota
 	// comes from.
 	configured        quota.Enforcement
-	enforcementSource string
+	EnforcementSource string
 
-	deletionProtection bool
-	adoptExisting      bool
-	advice             bool
-	planValidation     planValidation
-	// unknown says that a value is known only after apply, so the cluster cannot be asked yet. limitUnknown is the same
+	DeletionProtection bool
+	AdoptExisting      bool
+	Advice             bool
+	PlanValidation     PlanValidation
+	// Unknown says that a value is known only after apply, so the cluster cannot be asked yet. limitUnknown is the same
 	// for storage_quota, which only the check of the storage limit needs.
-	unknown, limitUnknown bool
+	Unknown, LimitUnknown bool
 }
 
-// gateWeakened says that the environment allows what the configuration would refuse.
-func (s providerSettings) gateWeakened() bool {
-	return s.quota.HasLimit() && s.enforcementSource == fromEnvironment &&
-		s.quota.Enforcement.WeakerThan(s.configured)
+// EnforcementWeakened says that the environment allows what the configuration would refuse.
+func (s Settings) EnforcementWeakened() bool {
+	return s.Quota.HasLimit() && s.EnforcementSource == FromEnvironment &&
+		s.Quota.Enforcement.WeakerThan(s.configured)
 }
 
-// readProviderSettings reads every setting: from the provider block, else from the environment, else the default.
-func readProviderSettings(
+// Read reads every setting: from the provider block, else from the environment, else the default.
+func Read(
 	ctx context.Context, config tfsdk.Config, getenv func(string) string,
-) (providerSettings, diag.Diagnostics) {
+) (Settings, diag.Diagnostics) {
 	r := &settingsReader{getenv: getenv, source: map[string]string{}}
 	r.get = func(argument string, into any) {
 		r.diags.Append(config.GetAttribute(ctx, argumentPath(argument), into)...)
 	}
-	settings := providerSettings{
-		platform:           reservation.Platform(r.choice("platform", cmp.Or(r.text("platform"), "kafka"))),
-		planValidation:     planValidation(r.choice("plan_validation", cmp.Or(r.text("plan_validation"), "broker"))),
-		deletionProtection: r.boolean("deletion_protection", false),
-		adoptExisting:      r.boolean("adopt_existing", false),
-		advice:             r.boolean("advice", true),
+	settings := Settings{
+		Platform:           reservation.Platform(r.choice("platform", cmp.Or(r.text("platform"), "kafka"))),
+		PlanValidation:     PlanValidation(r.choice("plan_validation", cmp.Or(r.text("plan_validation"), "broker"))),
+		DeletionProtection: r.boolean("deletion_protection", false),
+		AdoptExisting:      r.boolean("adopt_existing", false),
+		Advice:             r.boolean("advice", true),
 	}
-	settings.quota = quota.Settings{
+	settings.Quota = quota.Settings{
 		CapacityBytes: r.integer("storage_quota.capacity_bytes", 0, 1<<63-1),
-		LimitPercent:  r.integer("storage_quota.limit_percent", settings.platform.LimitPercent(), 100),
+		LimitPercent:  r.integer("storage_quota.limit_percent", settings.Platform.LimitPercent(), 100),
 	}
-	settings.topicPrefix = r.text("storage_quota.topic_prefix")
+	settings.TopicPrefix = r.text("storage_quota.topic_prefix")
 	r.enforcement(&settings)
 	var arguments map[string]tftypes.Value
 	_ = config.Raw.As(&arguments) // it is an object
 	for name, value := range arguments {
 		if name == "storage_quota" {
-			settings.limitUnknown = !value.IsFullyKnown()
+			settings.LimitUnknown = !value.IsFullyKnown()
 		} else if !value.IsFullyKnown() {
-			settings.unknown = true
+			settings.Unknown = true
 		}
 	}
-	if !settings.limitUnknown {
+	if !settings.LimitUnknown {
 		r.accounting(&settings)
 	}
-	if settings.unknown {
+	if settings.Unknown {
 		return settings, r.diags
 	}
-	settings.kafka = kafka.Config{
+	settings.Kafka = kafka.Config{
 		Servers:        r.servers(),
 		ClientID:       cmp.Or(r.text("client_id"), "terraform-provider-kafkastorage"),
 		RequestTimeout: r.timeout(),
 		TLS:            r.tls(),
 		SASL:           r.sasl(),
-		TopicPrefix:    settings.topicPrefix,
+		TopicPrefix:    settings.TopicPrefix,
 	}
-	maps.DeleteFunc(r.source, func(_, from string) bool { return from == fromConfiguration })
+	maps.DeleteFunc(r.source, func(_, from string) bool { return from == FromConfiguration })
 	tflog.Info(ctx, "Provider configured", map[string]any{"from_environment": r.source})
 	return settings, r.diags
 }
@@ -154,7 +155,7 @@ func (r *settingsReader) untrimmed(argument string) string {
 	var value types.String
 	r.get(argument, &value)
 	if strings.TrimSpace(value.ValueString()) != "" {
-		r.source[argument] = fromConfiguration
+		r.source[argument] = FromConfiguration
 		return value.ValueString()
 	}
 	return r.fromVariable(argument)
@@ -239,32 +240,32 @@ func (r *settingsReader) choice(argument, text string) string {
 }
 
 // enforcement reads the one setting whose variable overrides the configuration: it is the emergency switch.
-func (r *settingsReader) enforcement(settings *providerSettings) {
+func (r *settingsReader) enforcement(settings *Settings) {
 	const argument = "storage_quota.enforcement"
-	settings.configured, settings.enforcementSource = quota.Error, fromDefault
-	if text := r.text(argument); r.source[argument] == fromConfiguration {
-		settings.configured, settings.enforcementSource = quota.Enforcement(text), fromConfiguration
+	settings.configured, settings.EnforcementSource = quota.Error, FromDefault
+	if text := r.text(argument); r.source[argument] == FromConfiguration {
+		settings.configured, settings.EnforcementSource = quota.Enforcement(text), FromConfiguration
 	}
-	settings.quota.Enforcement = settings.configured
+	settings.Quota.Enforcement = settings.configured
 	if text := strings.TrimSpace(r.fromVariable(argument)); text != "" {
-		settings.quota.Enforcement = quota.Enforcement(r.choice(argument, text))
-		settings.enforcementSource = fromEnvironment
+		settings.Quota.Enforcement = quota.Enforcement(r.choice(argument, text))
+		settings.EnforcementSource = FromEnvironment
 	}
 }
 
 // accounting decides what is compared with the limit: where no capacity is set, the brokers' disks.
-func (r *settingsReader) accounting(settings *providerSettings) {
+func (r *settingsReader) accounting(settings *Settings) {
 	const argument = "storage_quota.accounting"
-	limits, platform := &settings.quota, settings.platform
+	limits, platform := &settings.Quota, settings.Platform
 	text := r.text(argument)
-	if text == "" && settings.topicPrefix == "" && !limits.HasCapacity() && !r.hasBlock("storage_quota") {
+	if text == "" && settings.TopicPrefix == "" && !limits.HasCapacity() && !r.hasBlock("storage_quota") {
 		return
 	}
 	byDefault := quota.Reserved
-	if platform == reservation.ApsaraMQ || platform.Measures() && !limits.HasCapacity() && settings.topicPrefix == "" {
+	if platform == reservation.ApsaraMQ || platform.Measures() && !limits.HasCapacity() && settings.TopicPrefix == "" {
 		byDefault = quota.Measured
 	}
-	if from := r.source[argument]; from != fromConfiguration && text != "" && text != string(byDefault) &&
+	if from := r.source[argument]; from != FromConfiguration && text != "" && text != string(byDefault) &&
 		r.hasBlock("storage_quota") {
 		r.diags.AddWarning("Storage is counted in another way",
 			fmt.Sprintf("%s=%s changes what the limit of the provider block is compared with. Unset it, or set "+
@@ -280,7 +281,7 @@ func (r *settingsReader) accounting(settings *providerSettings) {
 		r.invalid(argument, text, "\"measured\": topics of ApsaraMQ are kept by time and reserve no storage")
 	case accounting == quota.Reserved && !limits.HasCapacity():
 		r.missing("storage_quota.capacity_bytes", "storage_quota")
-	case settings.topicPrefix != "" && !limits.HasCapacity():
+	case settings.TopicPrefix != "" && !limits.HasCapacity():
 		r.missing("storage_quota.capacity_bytes", "topic_prefix")
 	case accounting == quota.Measured:
 		limits.Accounting = accounting
@@ -340,13 +341,13 @@ func hostAndPort(server string) (host, port string) {
 func (r *settingsReader) missing(argument, neededBy string) {
 	at := argumentPath(argument)
 	r.diags.AddAttributeError(at, "Provider setting is missing",
-		fmt.Sprintf("Set %s%s: %s needs it.", at, environmentHint(argument), neededBy))
+		fmt.Sprintf("Set %s%s: %s needs it.", at, EnvironmentHint(argument), neededBy))
 }
 
 // invalid reports a value that cannot be used. It shows the value, so it is not for secrets.
 func (r *settingsReader) invalid(argument, value, want string) {
 	name := argument
-	if source := r.source[argument]; source != "" && source != fromConfiguration {
+	if source := r.source[argument]; source != "" && source != FromConfiguration {
 		name = source
 	}
 	r.diags.AddAttributeError(argumentPath(argument), "Provider setting is invalid",

@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package provider
+package functions
 
 import (
 	"context"
@@ -35,7 +35,7 @@ func (retentionTimelineFunction) Definition(
 				"`{ config = { \"retention.ms\" = 259200000 }, throughput_bytes_per_second = 8192 }`. " +
 				"The default of `platform` is `kafka`.",
 		}},
-		Return: function.ObjectReturn{AttributeTypes: timelineTypes},
+		Return: function.ObjectReturn{AttributeTypes: TimelineTypes},
 	}
 }
 
@@ -49,10 +49,10 @@ func (retentionTimelineFunction) Run(ctx context.Context, req function.RunReques
 		resp.Error = function.NewArgumentFuncError(0, err.Error())
 		return
 	}
-	input, err := readTimeline(attributes, timelineDefaults{platform: string(reservation.Kafka)})
+	input, err := ReadTimeline(attributes, TimelineDefaults{Platform: string(reservation.Kafka)})
 	if err != nil {
 		resp.Error = function.NewArgumentFuncError(0, err.Error())
 		return
 	}
-	resp.Error = resp.Result.Set(ctx, types.ObjectValueMust(timelineTypes, timelineOutputs(input)))
+	resp.Error = resp.Result.Set(ctx, types.ObjectValueMust(TimelineTypes, TimelineOutputs(input)))
 }
