@@ -30,10 +30,8 @@ generate:
 figures:
 	go run ./internal/cmd/figures docs/images
 
-# One test at a time: all write the same file.
 messages:
-	UPDATE_MESSAGES=1 go test -count=1 -p 1 -parallel 1 -run '^TestMessages' \
-		./internal/topicconfig ./internal/plan ./internal/provider
+	UPDATE_MESSAGES=1 go test -count=1 -run '^TestMessages' ./internal/...
 
 test:
 	@.ci/terraform any .ci/test

@@ -14,8 +14,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 )
 
-// Messages holds what a package tells users against its section of internal/messages.golden, which shows all messages
-// for review. make messages writes it anew.
+// Messages compares diagnostics with their file in internal/testdata/messages, where they can be reviewed.
+// `make messages` updates the files.
 func Messages(tb testing.TB, section string, problems []problem.Problem) {
 	tb.Helper()
 	var got strings.Builder
@@ -26,26 +26,19 @@ func Messages(tb testing.TB, section string, problems []problem.Problem) {
 		severity := []string{"Error", "Warning", "Advice"}[p.Severity]
 		fmt.Fprintf(&got, "\n%s: %s\n  at %q\n%s\n", severity, p.Title, p.At, p.Detail)
 	}
-	const file, mark = "../messages.golden", "\n=== "
-	text, err := os.ReadFile(file)
+
+	file := "../testdata/messages/" + strings.ToLower(strings.ReplaceAll(section, " ", "-")) + ".golden"
+	if os.Getenv("UPDATE_MESSAGES") != "" {
+		if err := os.WriteFile(file, []byte(got.String()), 0o600); err != nil {
+			tb.Fatal(err)
+		}
+	}
+
+	want, err := os.ReadFile(file)
 	if err != nil {
 		tb.Fatal(err)
 	}
-	sections := strings.Split(string(text), mark)
-	for i, old := range sections {
-		name, want, _ := strings.Cut(old, "\n")
-		if name != section {
-			continue
-		}
-		sections[i] = section + "\n" + got.String()
-		if os.Getenv("UPDATE_MESSAGES") == "" {
-			if diff := cmp.Diff(want, got.String()); diff != "" {
-				tb.Errorf("messages changed; run make messages and read them (-was +is):\n%s", diff)
-			}
-		} else if err := os.WriteFile(file, []byte(strings.Join(sections, mark)), 0o600); err != nil {
-			tb.Fatal(err)
-		}
-		return
+	if diff := cmp.Diff(string(want), got.String()); diff != "" {
+		tb.Errorf("messages changed; run make messages and review them (-before +after):\n%s", diff)
 	}
-	tb.Fatalf("%s has no section %q", file, section)
 }

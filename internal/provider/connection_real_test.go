@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // Secrets of these tests, as far as they must not be seen anywhere.
@@ -138,17 +139,17 @@ func TestRealConnection_EveryWayToAuthenticate(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			w := on(t, c.provider(test.listener, test.blocks))
-			w.writeFiles(c.files)
+			w := tftest.WithProvider(t, c.provider(test.listener, test.blocks))
+			w.WriteFiles(c.files)
 			for variable := range strings.FieldsSeq(test.environment) {
 				name, value, _ := strings.Cut(variable, "=")
-				w.env[name] = value
+				w.Env[name] = value
 			}
-			w.env["TF_LOG"], w.env["TF_LOG_PATH"] = "TRACE", filepath.Join(w.folder, "log")
-			w.write(topic(fmt.Sprintf("way%d", i), 1, ""))
-			w.apply(0).silent(t, append(secrets, "Warning")...)
+			w.Env["TF_LOG"], w.Env["TF_LOG_PATH"] = "TRACE", filepath.Join(w.Dir, "log")
+			w.Write(topic(fmt.Sprintf("way%d", i), 1, ""))
+			w.Apply(tftest.Success).Omits(t, append(secrets, "Warning")...)
 			for _, file := range []string{"log", "terraform.tfstate"} {
-				content, err := os.ReadFile(filepath.Join(w.folder, file))
+				content, err := os.ReadFile(filepath.Join(w.Dir, file))
 				if err != nil || !strings.Contains(string(content), "kafkastorage_topic") {
 					t.Fatalf("%s: %v, %d bytes", file, err, len(content))
 				}
@@ -205,12 +206,12 @@ func TestRealConnection_OneErrorNamesTheSetting(t *testing.T) {
 	} {
 		t.Run(test.title, func(t *testing.T) {
 			t.Parallel()
-			w := on(t, c.provider(test.listener, test.blocks))
-			w.writeFiles(c.files)
+			w := tftest.WithProvider(t, c.provider(test.listener, test.blocks))
+			w.WriteFiles(c.files)
 			if test.setting != "" {
 				test.setting = "In the provider block: " + test.setting
 			}
-			w.refuse(topic("a", 1, "")+topic("b", 1, ""), test.title, test.setting).silent(t, secrets...)
+			w.ExpectError(topic("a", 1, "")+topic("b", 1, ""), test.title, test.setting).Omits(t, secrets...)
 		})
 	}
 }

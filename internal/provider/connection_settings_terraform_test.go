@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // Terraform itself reports a misspelt argument, also inside a block, and each mistake has the cure.
@@ -24,9 +25,9 @@ func TestConnectionSettings_WithTerraform(t *testing.T) {
 	} {
 		t.Run(block, func(t *testing.T) {
 			t.Parallel()
-			w := newWorkspace(t, "provider \"kafkastorage\" {\n"+block+"\n}\n"+topic("t", 1, ""))
-			w.env["KAFKASTORAGE_BOOTSTRAP_SERVERS"] = "127.0.0.1:1"
-			w.plan(1).says(t, want)
+			w := tftest.NewWorkspace(t, "provider \"kafkastorage\" {\n"+block+"\n}\n"+topic("t", 1, ""))
+			w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"] = "127.0.0.1:1"
+			w.Plan(tftest.Failure).Contains(t, want)
 		})
 	}
 }
@@ -34,8 +35,8 @@ func TestConnectionSettings_WithTerraform(t *testing.T) {
 // The environment alone is enough, under the names of the most used Kafka provider too.
 func TestConnectionSettings_FromTheEnvironment(t *testing.T) {
 	t.Parallel()
-	w := newWorkspace(t, topic("t", 1, ""))
-	w.env["KAFKA_BOOTSTRAP_SERVERS"] = kafkatest.StartFake(t, kafkatest.FakeOptions{}).Bootstrap()
-	w.env["KAFKA_ENABLE_TLS"] = "false"
-	w.plan(2)
+	w := tftest.NewWorkspace(t, topic("t", 1, ""))
+	w.Env["KAFKA_BOOTSTRAP_SERVERS"] = kafkatest.StartFake(t, kafkatest.FakeOptions{}).Bootstrap()
+	w.Env["KAFKA_ENABLE_TLS"] = "false"
+	w.Plan(tftest.Changes)
 }

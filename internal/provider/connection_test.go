@@ -9,12 +9,12 @@ import (
 	"io"
 	"net"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // serve accepts connections until the test ends and returns its address.
@@ -85,9 +85,9 @@ func TestConnection_OneErrorNamesTheCause(t *testing.T) {
 	for i := range 5 {
 		topics += topic(fmt.Sprintf("t%d", i), 1, "")
 	}
-	w := newWorkspace(t, plainKafka(fake)+topics)
-	w.apply(0)
-	w.env["TF_CLI_ARGS_plan"] = "-parallelism=1" // five timeouts would come one after the other
+	w := tftest.NewWorkspace(t, plainKafka(fake)+topics)
+	w.Apply(tftest.Success)
+	w.Env["TF_CLI_ARGS_plan"] = "-parallelism=1" // five timeouts would come one after the other
 	const setting = "In the provider block: bootstrap_servers"
 	for _, test := range []struct{ server, title, cure string }{
 		{"b.invalid:9092", "Kafka server name cannot be resolved", setting},
@@ -96,14 +96,14 @@ func TestConnection_OneErrorNamesTheCause(t *testing.T) {
 		{advertisesElsewhere(t, fake.Bootstrap()), "Kafka server name cannot be resolved", "advertised.listeners"},
 	} {
 		start := time.Now()
-		w.refuse(providerBlock(test.server, `request_timeout = "3s"`)+topics, test.title, test.cure)
+		w.ExpectError(providerBlock(test.server, `request_timeout = "3s"`)+topics, test.title, test.cure)
 		if took := time.Since(start); took > 12*time.Second {
 			t.Errorf("%s: took %s", test.title, took)
 		}
 	}
-	w.destroy(1)
-	w.write(plainKafka(fake) + topics)
-	w.plan(0)
+	w.Destroy(tftest.Failure)
+	w.Write(plainKafka(fake) + topics)
+	w.Plan(tftest.NoChanges)
 }
 
 // Ctrl-C ends a plan that waits for a server.
@@ -114,19 +114,19 @@ func TestConnection_InterruptEndsTheWait(t *testing.T) {
 		met <- struct{}{}
 		ignore(conn)
 	})
-	plan := newWorkspace(t, providerBlock(server, "")+topic("t", 1, "")).start("plan", "-no-color", "-input=false")
+	plan := tftest.NewWorkspace(t, providerBlock(server, "")+topic("t", 1, "")).Start("plan", "-no-color", "-input=false")
 	select {
 	case <-met:
-	case <-plan.ended:
-		t.Fatal(plan.outcome().text)
+	case <-plan.Done:
+		t.Fatal(plan.Wait().Text)
 	}
 	start := time.Now()
-	if err := plan.command.Process.Signal(os.Interrupt); err != nil {
+	if err := plan.Command.Process.Signal(os.Interrupt); err != nil {
 		t.Fatal(err)
 	}
-	got := plan.outcome()
-	if took := time.Since(start); took > 2*time.Second || got.code != 1 {
-		t.Errorf("exit %d after %s:\n%s", got.code, took, got.text)
+	got := plan.Wait()
+	if took := time.Since(start); took > 2*time.Second || got.Code != 1 {
+		t.Errorf("exit %d after %s:\n%s", got.Code, took, got.Text)
 	}
 }
 
@@ -135,7 +135,7 @@ func TestConnection_SettingsOfTheSameApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Users: map[string]string{"late": "a-password"}})
 	configuration := func(password string) string {
-		return later("kafka", fmt.Sprintf(`{
+		return unknownUntilApply("kafka", fmt.Sprintf(`{
     servers = split(",", %q), tls = false, timeout = "10s", mechanism = "scram-sha-512", user = "late", password = %q
   }`, fake.Bootstrap(), password)) + `
 provider "kafkastorage" {
@@ -150,26 +150,16 @@ provider "kafkastorage" {
 }
 ` + topic("t", 1, "")
 	}
-	w := newWorkspace(t, configuration(""))
-	w.apply(1).says(t, "Error: Provider setting is missing", "Set sasl.password")
+	w := tftest.NewWorkspace(t, configuration(""))
+	w.Apply(tftest.Failure).Contains(t, "Error: Provider setting is missing", "Set sasl.password")
 	if fake.Has("t") {
 		t.Error("created without a login")
 	}
-	w = newWorkspace(t, configuration("a-password"))
-	w.plan(2).silent(t, "Error", "Warning")
-	w.apply(0).silent(t, "Warning")
-	w.plan(0).silent(t, "Warning")
-	w.destroy(0)
-}
-
-// writeFiles writes files into the folder of the configuration.
-func (w *workspace) writeFiles(files map[string]string) {
-	w.t.Helper()
-	for name, content := range files {
-		if err := os.WriteFile(filepath.Join(w.folder, name), []byte(content), 0o600); err != nil {
-			w.t.Fatal(err)
-		}
-	}
+	w = tftest.NewWorkspace(t, configuration("a-password"))
+	w.Plan(tftest.Changes).Omits(t, "Error", "Warning")
+	w.Apply(tftest.Success).Omits(t, "Warning")
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
+	w.Destroy(tftest.Success)
 }
 
 // runLoginExample plans an example with a login, with the files and secrets that its comment asks for. Nobody
@@ -184,19 +174,19 @@ func runLoginExample(t *testing.T, text string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := newWorkspace(t, text+topic("example", 1, ""))
-	w.writeFiles(map[string]string{
+	w := tftest.NewWorkspace(t, text+topic("example", 1, ""))
+	w.WriteFiles(map[string]string{
 		"ca.pem": authority.PEM, "topics.pem": certificate.PEM, "topics.key": certificate.Key,
 	})
-	w.env["KAFKASTORAGE_BOOTSTRAP_SERVERS"] = closedPort(t)
-	w.env["KAFKASTORAGE_REQUEST_TIMEOUT"] = "1s"
+	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"] = closedPort(t)
+	w.Env["KAFKASTORAGE_REQUEST_TIMEOUT"] = "1s"
 	for _, name := range []string{
 		"KAFKASTORAGE_SASL_PASSWORD", "KAFKASTORAGE_SASL_OAUTH_CLIENT_SECRET", "TFC_WORKLOAD_IDENTITY_TOKEN",
 		"TF_VAR_kafka_password",
 	} {
 		if strings.Contains(text, name) {
-			w.env[name] = "a-secret"
+			w.Env[name] = "a-secret"
 		}
 	}
-	w.plan(1).says(t, "Error: Kafka server refuses connections", w.env["KAFKASTORAGE_BOOTSTRAP_SERVERS"])
+	w.Plan(tftest.Failure).Contains(t, "Error: Kafka server refuses connections", w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"])
 }

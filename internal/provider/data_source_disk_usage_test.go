@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 const usageBlocks = `
@@ -53,9 +54,9 @@ func TestUsage_OfTheClusterAndOfATopic(t *testing.T) {
 		TotalBytes: 3_000_000_000, UsedBytes: 1_000_000_000,
 		Topics: map[string]int64{"orders": 356_400_000, "customers": 400_000_000},
 	})
-	w := newWorkspace(t, providerBlock(fake.Bootstrap(), "")+usageBlocks)
+	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+usageBlocks)
 	fake.ForgetRequests()
-	got := pickJSON(w.outputs(), "brokers", "topics", "orders", "why")
+	got := tftest.PickJSON(w.Outputs(), "brokers", "topics", "orders", "why")
 	if diff := cmp.Diff(map[string]string{
 		"brokers": `[[0,3000000000,1000000000,33.33],[1,3000000000,1000000000,33.33],[2,3000000000,1000000000,33.33]]`,
 		"topics": `[["customers",1200000000,null,null,null,3221225472],` +
@@ -75,10 +76,10 @@ func TestUsage_WithoutTheRight(t *testing.T) {
 		{Operation: "DescribeConfigs"}, {Operation: "Describe", Topic: "*"}, {Operation: "DescribeConfigs", Topic: "*"},
 	}})
 	fake.CreateTopic(t, "orders", 1, nil)
-	w := newWorkspace(t, providerBlock(fake.Bootstrap(), "")+usageBlocks)
-	got := w.plan(1)
-	got.says(t, "Error: "+titleNoDisks, "--operation Describe --cluster")
-	if n := got.count("Error:"); n != 1 {
-		t.Errorf("%d errors:\n%s", n, got.text)
+	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+usageBlocks)
+	got := w.Plan(tftest.Failure)
+	got.Contains(t, "Error: "+titleNoDisks, "--operation Describe --cluster")
+	if n := got.Count("Error:"); n != 1 {
+		t.Errorf("%d errors:\n%s", n, got.Text)
 	}
 }

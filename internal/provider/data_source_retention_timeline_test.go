@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // For a live topic the data source answers as the function does for the same settings.
@@ -20,7 +21,7 @@ func TestRetentionTimeline_DataSourceReadsALiveTopic(t *testing.T) {
 		"retention.ms": "432000000", "local.retention.ms": "172800000", "remote.storage.enable": "true",
 		"segment.ms": "86400000",
 	})
-	w := newWorkspace(t, providerBlock(fake.Bootstrap(), "")+`
+	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+`
 data "kafkastorage_retention_timeline" "t" {
   topic                       = "orders"
   throughput_bytes_per_second = 4096
@@ -41,7 +42,7 @@ output "function" {
   })
 }
 `)
-	values := w.outputs()
+	values := w.Outputs()
 	data, _ := values["data"].(map[string]any)
 	function, _ := values["function"].(map[string]any)
 	for name, want := range function {
@@ -52,13 +53,13 @@ output "function" {
 	if summary, _ := function["summary"].(string); !strings.HasPrefix(summary, "Kept for 5 d, but up to 6 d") {
 		t.Errorf("the summary is %q", summary)
 	}
-	w.plan(0)
+	w.Plan(tftest.NoChanges)
 }
 
 func TestRetentionTimeline_RefusesAtTheInput(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
-	w := newWorkspace(t, providerBlock(fake.Bootstrap(), "")+`
+	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+`
 data "kafkastorage_retention_timeline" "input" {
   throughput_bytes_per_second = 1000
   disk_used_percent           = 80
@@ -68,7 +69,7 @@ data "kafkastorage_retention_timeline" "topic" {
   topic                       = "missing"
 }
 `)
-	refused := w.plan(1)
-	refused.says(t, "disk_used_percent           = 80", "disk_used_percent: needs platform")
-	refused.says(t, "Topic was not found", "pass its planned settings in config")
+	refused := w.Plan(tftest.Failure)
+	refused.Contains(t, "disk_used_percent           = 80", "disk_used_percent: needs platform")
+	refused.Contains(t, "Topic was not found", "pass its planned settings in config")
 }

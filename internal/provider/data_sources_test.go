@@ -10,6 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // dataBlock is the data source of totals with the given body.
@@ -27,13 +28,13 @@ func TestReservedStorage_TotalsByHand(t *testing.T) {
 	fake.CreateTopic(t, "compacted", 3, map[string]string{"cleanup.policy": "compact"}) // 3221225472
 	fake.CreateTopic(t, "free", 1, map[string]string{"retention.bytes": "-1"})          // unbounded
 	fake.CreateTopic(t, "__offsets", 5, map[string]string{"cleanup.policy": "compact"}) // 5368709120, apart
-	w := on(t, eventStreams(fake, 10737418240, ""))
+	w := tftest.WithProvider(t, eventStreams(fake, 10737418240, ""))
 	totals := func(body string, want map[string]string) map[string]any {
 		t.Helper()
-		w.write(dataBlock(body) + "output \"all\" {\n  value = data.kafkastorage_reserved_storage.all\n}\n")
-		values, _ := w.outputs()["all"].(map[string]any)
+		w.Write(dataBlock(body) + "output \"all\" {\n  value = data.kafkastorage_reserved_storage.all\n}\n")
+		values, _ := w.Outputs()["all"].(map[string]any)
 		for name, value := range want {
-			if got := pickJSON(values, name)[name]; got != value {
+			if got := tftest.PickJSON(values, name)[name]; got != value {
 				t.Errorf("%s = %s, want %s", name, got, value)
 			}
 		}
@@ -66,7 +67,7 @@ func TestReservedStorage_TotalsByHand(t *testing.T) {
 	topics, _ := planned["topics"].(map[string]any)
 	for name, want := range map[string]string{"kept": "5020581888", "new": "null", "compacted": "3221225472"} {
 		topic, _ := topics[name].(map[string]any)
-		if got := pickJSON(topic, "reserved_bytes")["reserved_bytes"]; got != want {
+		if got := tftest.PickJSON(topic, "reserved_bytes")["reserved_bytes"]; got != want {
 			t.Errorf("topics[%q] reserves %s, want %s", name, got, want)
 		}
 	}
@@ -95,7 +96,7 @@ resource "kafkastorage_topic" "t" {
 func TestReservedStorageWiring(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, eventStreams(fake, 10737418240, `enforcement = "off"`)+wiringTopics)
+	w := tftest.WithProvider(t, eventStreams(fake, 10737418240, `enforcement = "off"`)+wiringTopics)
 	const deferred = "(depends on a resource or a module with changes pending)"
 	const taught = "planned_topics = local.topics\n  enforce = true"
 	const referring = "planned_topics = { for name, topic in kafkastorage_topic.t : name => " +
@@ -112,25 +113,17 @@ func TestReservedStorageWiring(t *testing.T) {
 		{"inside a check", check, 2, "Warning: " + titleLimit},
 		{"the local that feeds the topics, which we teach", dataBlock(taught), 1, "Error: " + titleLimit},
 	} {
-		w.write(c.configuration)
-		if got := w.run("plan", "-no-color", "-input=false", "-detailed-exitcode"); got.code != c.code ||
-			got.count(c.says) == 0 {
-			t.Errorf("%s: exit %d, want %d and %q\n%s", c.wiring, got.code, c.code, c.says, got.text)
+		w.Write(c.configuration)
+		if got := w.Run("plan", "-no-color", "-input=false", "-detailed-exitcode"); got.Code != c.code ||
+			got.Count(c.says) == 0 {
+			t.Errorf("%s: exit %d, want %d and %q\n%s", c.wiring, got.Code, c.code, c.says, got.Text)
 		}
 	}
 	// enforce refuses growth only, and the environment is the one switch over it.
-	w.env["KAFKASTORAGE_ENFORCEMENT"] = "warn"
-	w.settleWithWarnings(dataBlock(taught))
-	delete(w.env, "KAFKASTORAGE_ENFORCEMENT")
-	w.plan(0)
-}
-
-// settleWithWarnings applies a configuration and plans again, which must find nothing to do.
-func (w *workspace) settleWithWarnings(configuration string) {
-	w.t.Helper()
-	w.write(configuration)
-	w.apply(0)
-	w.plan(0)
+	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "warn"
+	w.ConvergeWithWarnings(dataBlock(taught))
+	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
+	w.Plan(tftest.NoChanges)
 }
 
 // One number everywhere: what the data sources read of a cluster, a bootstrapping team feeds to
@@ -138,8 +131,8 @@ func (w *workspace) settleWithWarnings(configuration string) {
 func TestTopicsData_FeedsTheResourceAndPlansClean(t *testing.T) {
 	t.Parallel()
 	fake := awkwardCluster(t)
-	w := on(t, plainKafka(fake))
-	w.write(`
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Write(`
 data "kafkastorage_topics" "all" { include_internal = true }
 
 import {
@@ -175,11 +168,11 @@ output "differences" {
   ]
 }
 `)
-	w.plan(2).says(t, fmt.Sprintf("Plan: %d to import, 0 to add, 0 to change, 0 to destroy.", len(awkwardTopics)))
-	if diff := cmp.Diff(map[string]any{"differences": []any{}}, w.outputs()); diff != "" {
+	w.Plan(tftest.Changes).Contains(t, fmt.Sprintf("Plan: %d to import, 0 to add, 0 to change, 0 to destroy.", len(awkwardTopics)))
+	if diff := cmp.Diff(map[string]any{"differences": []any{}}, w.Outputs()); diff != "" {
 		t.Errorf("two numbers for one topic:\n%s", diff)
 	}
-	w.plan(0)
+	w.Plan(tftest.NoChanges)
 	untouched(t, fake)
 }
 
@@ -190,7 +183,7 @@ func TestTopicData_ShowsWhatIsInForce(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
 		Settings: map[string]kafkatest.FakeSetting{"vendor.secret": {Sensitive: true, Default: "hidden"}},
 	})
-	w := on(t, plainKafka(fake)+`
+	w := tftest.WithProvider(t, plainKafka(fake)+`
 data "kafkastorage_topic" "t" {
   name     = "t"
   wait_for = kafkastorage_topic.t
@@ -206,11 +199,11 @@ output "shown" {
 }
 `)
 	for partitions, retention := range map[int]string{1: "1000", 3: "2000"} {
-		w.write(topic("t", partitions+fake.Partitions("t"),
+		w.Write(topic("t", partitions+fake.Partitions("t"),
 			fmt.Sprintf(`config = { "retention.ms" = %s, "compression.type" = "gzip" }`, retention)))
 		n := fmt.Sprint(partitions + fake.Partitions("t"))
 		want := fmt.Sprintf(`[%s,%s,"%s","DEFAULT_CONFIG",null]`, n, n, retention)
-		if got := pickJSON(w.outputs(), "shown")["shown"]; got != want {
+		if got := tftest.PickJSON(w.Outputs(), "shown")["shown"]; got != want {
 			t.Errorf("%s, want %s", got, want)
 		}
 	}
@@ -219,7 +212,7 @@ output "shown" {
 // What waits for a topic finds it.
 func TestData_ShowsWhatTheApplyHasMade(t *testing.T) {
 	t.Parallel()
-	w := on(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{}))+`
+	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{}))+`
 data "kafkastorage_topics" "all" {
   wait_for = kafkastorage_topic.t.topic_id
 }
@@ -231,8 +224,8 @@ output "found" {
   value = [data.kafkastorage_topics.all.names, data.kafkastorage_retention_timeline.t.topic]
 }
 `)
-	w.write(topic("t", 1, ""))
-	if got := pickJSON(w.outputs(), "found")["found"]; got != `[["t"],"t"]` {
+	w.Write(topic("t", 1, ""))
+	if got := tftest.PickJSON(w.Outputs(), "found")["found"]; got != `[["t"],"t"]` {
 		t.Error(got)
 	}
 }
@@ -244,7 +237,7 @@ func TestData_ErrorsHangOnTheirBlock(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "secret", 1, nil)
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Topic: "secret", Code: "TOPIC_AUTHORIZATION_FAILED"})
-	w := on(t, eventStreams(fake, 1<<40, ""))
+	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
 	errors := map[string]string{
 		titleNotFound:           "data \"kafkastorage_topic\" \"absent\" {\n  name = \"absent\"\n}\n",
 		titleMayNotRead:         "data \"kafkastorage_topic\" \"secret\" {\n  name = \"secret\"\n}\n",
@@ -254,12 +247,12 @@ func TestData_ErrorsHangOnTheirBlock(t *testing.T) {
 	for _, block := range errors {
 		all += block
 	}
-	w.write(all)
-	got := w.plan(1)
+	w.Write(all)
+	got := w.Plan(tftest.Failure)
 	for title := range errors {
-		got.says(t, "Error: "+title)
+		got.Contains(t, "Error: "+title)
 	}
-	got.says(t, `"b|c" contains`)
-	w.write("data \"kafkastorage_topics\" \"all\" {\n  name_regex = \"orders(\"\n}\n")
-	w.must(1, "validate", "-no-color").says(t, titleRegex, `name_regex = "orders("`)
+	got.Contains(t, `"b|c" contains`)
+	w.Write("data \"kafkastorage_topics\" \"all\" {\n  name_regex = \"orders(\"\n}\n")
+	w.MustRun(tftest.Failure, "validate", "-no-color").Contains(t, titleRegex, `name_regex = "orders("`)
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
@@ -112,7 +113,7 @@ func summary(rate string, apsara *retention.ApsaraMQ, settings topicconfig.Setti
 func TestDocs_RetentionAnswers(t *testing.T) {
 	t.Parallel()
 	page := docs("guides/retention.md")
-	outputs := newWorkspace(t, strings.Join(blocksOf(page, "terraform"), "")).outputs()
+	outputs := tftest.NewWorkspace(t, strings.Join(blocksOf(page, "terraform"), "")).Outputs()
 	if len(outputs) != 2 {
 		t.Errorf("%d outputs", len(outputs))
 	}
@@ -126,7 +127,7 @@ func TestDocs_RetentionAnswers(t *testing.T) {
 // The guide lists every error about tiered storage under its title, and no other.
 func TestDocs_ListMessages(t *testing.T) {
 	t.Parallel()
-	messages, _, _ := strings.Cut(readText(root+"internal/messages.golden"), "=== Plans")
+	messages := readText(root + "internal/testdata/messages/topic-settings-and-tiered-storage.golden")
 	titles, listed := map[string]bool{}, map[string]bool{}
 	for _, match := range regexp.MustCompile(`(?m)^Error: (.*)$`).FindAllStringSubmatch(messages, -1) {
 		titles[match[1]] = true

@@ -14,21 +14,22 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // copyExample is a workspace with a whole folder of examples.
-func copyExample(t *testing.T, name string) *workspace {
+func copyExample(t *testing.T, name string) *tftest.Workspace {
 	t.Helper()
-	w := newWorkspace(t, "")
-	w.folder = t.TempDir()
-	if err := os.CopyFS(w.folder, os.DirFS(root+"examples/"+name)); err != nil {
+	w := tftest.NewWorkspace(t, "")
+	w.Dir = t.TempDir()
+	if err := os.CopyFS(w.Dir, os.DirFS(root+"examples/"+name)); err != nil {
 		t.Fatal(err)
 	}
 	return w
 }
 
 // fleet is a copy of examples/fleet, in which its commands run.
-type fleet struct{ *workspace }
+type fleet struct{ *tftest.Workspace }
 
 func newFleet(t *testing.T, fake *kafkatest.Fake) fleet {
 	t.Helper()
@@ -42,47 +43,47 @@ func newFleet(t *testing.T, fake *kafkatest.Fake) fleet {
 	if err := os.MkdirAll(version, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Symlink(known(builtProvider()), filepath.Join(version, runtime.GOOS+"_"+runtime.GOARCH)); err != nil {
+	if err := os.Symlink(known(tftest.ProviderDir()), filepath.Join(version, runtime.GOOS+"_"+runtime.GOARCH)); err != nil {
 		t.Fatal(err)
 	}
 	rc := fmt.Appendf(nil, "provider_installation {\n  filesystem_mirror {\n    path = %q\n  }\n}\n", mirror)
-	if err := os.WriteFile(w.env["TF_CLI_CONFIG_FILE"], rc, 0o600); err != nil {
+	if err := os.WriteFile(w.Env["TF_CLI_CONFIG_FILE"], rc, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	w.env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], w.env["KAFKASTORAGE_TLS_ENABLED"] = fake.Bootstrap(), "false"
-	w.env["TF_CLI_ARGS"], w.env["TF_CLI_ARGS_apply"] = "-no-color", "-auto-approve"
+	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], w.Env["KAFKASTORAGE_TLS_ENABLED"] = fake.Bootstrap(), "false"
+	w.Env["TF_CLI_ARGS"], w.Env["TF_CLI_ARGS_apply"] = "-no-color", "-auto-approve"
 	return fleet{w}
 }
 
 // shell runs commands as GitHub does.
-func (f fleet) shell(code int, commands string) outcome {
-	f.t.Helper()
-	got := f.startProgram("bash", "-ec", commands).outcome()
-	if got.code != code {
-		f.t.Fatalf("%s: exit %d, want %d\n%s", commands, got.code, code, got.text)
+func (f fleet) shell(code int, commands string) tftest.Result {
+	f.T.Helper()
+	got := f.StartProgram("bash", "-ec", commands).Wait()
+	if got.Code != code {
+		f.T.Fatalf("%s: exit %d, want %d\n%s", commands, got.Code, code, got.Text)
 	}
 	return got
 }
 
 // step runs a step of the pipeline.
-func (f fleet) step(code int, name string) outcome {
-	f.t.Helper()
-	workflow := readText(filepath.Join(f.folder, ".github/workflows/topics.yml"))
+func (f fleet) step(code int, name string) tftest.Result {
+	f.T.Helper()
+	workflow := readText(filepath.Join(f.Dir, ".github/workflows/topics.yml"))
 	command := regexp.MustCompile(`- name: ` + name + `\n +if: .*\n +run: (.*)\n`).FindStringSubmatch(workflow)
 	return f.shell(code, command[1])
 }
 
 // edit changes the file of a team.
 func (f fleet) edit(team string, change func(string) string) {
-	f.t.Helper()
-	file := filepath.Join(f.folder, "teams", team+".yaml")
+	f.T.Helper()
+	file := filepath.Join(f.Dir, "teams", team+".yaml")
 	if err := os.WriteFile(file, []byte(change(readText(file))), 0o600); err != nil {
-		f.t.Fatal(err)
+		f.T.Fatal(err)
 	}
 }
 
-func (f fleet) report() outcome {
-	return outcome{text: readText(filepath.Join(f.folder, "report.md"))}
+func (f fleet) report() tftest.Result {
+	return tftest.Result{Text: readText(filepath.Join(f.Dir, "report.md"))}
 }
 
 // The recipe for many teams works as its README says, and so does each step of its pipeline but the comment.
@@ -93,36 +94,36 @@ func TestDocs_Fleet(t *testing.T) {
 	fake.CreateTopic(t, "payments.unset", 1, nil)
 	f := newFleet(t, fake)
 
-	payments := readText(filepath.Join(f.folder, "teams/payments.yaml"))
-	commands := blocksOf(strings.ReplaceAll(readText(filepath.Join(f.folder, "README.md")), "\n   ", "\n"), "shell")
-	f.shell(0, commands[0])
-	f.shell(0, commands[1]).says(t, "Plan: 2 to import, 0 to add, 0 to change, 0 to destroy.")
+	payments := readText(filepath.Join(f.Dir, "teams/payments.yaml"))
+	commands := blocksOf(strings.ReplaceAll(readText(filepath.Join(f.Dir, "README.md")), "\n   ", "\n"), "shell")
+	f.shell(tftest.Success, commands[0])
+	f.shell(tftest.Success, commands[1]).Contains(t, "Plan: 2 to import, 0 to add, 0 to change, 0 to destroy.")
 
 	f.edit("payments", func(imported string) string { return imported + payments })
-	f.step(0, "Plan")
-	f.report().says(t, "## `orders`", "| `orders.created` | 220.2 GiB |", "## `payments`", "| `payments.booked` |")
-	f.step(0, "Apply")
+	f.step(tftest.Success, "Plan")
+	f.report().Contains(t, "## `orders`", "| `orders.created` | 220.2 GiB |", "## `payments`", "| `payments.booked` |")
+	f.step(tftest.Success, "Apply")
 
-	f.shell(0, "rm report.md")
-	f.step(0, "Plan")
-	f.shell(0, "[ ! -e report.md ]") // so the pipeline posts no comment
+	f.shell(tftest.Success, "rm report.md")
+	f.step(tftest.Success, "Plan")
+	f.shell(tftest.Success, "[ ! -e report.md ]") // so the pipeline posts no comment
 
 	// Both teams grant rights to the user payments, and one takes its own back.
 	f.edit("orders", func(orders string) string { return strings.Replace(orders, "  consumers: [payments]\n", "", 1) })
-	f.step(0, "Apply").says(t, "0 added, 0 changed, 1 destroyed")
+	f.step(tftest.Success, "Apply").Contains(t, "0 added, 0 changed, 1 destroyed")
 
 	fake.CreateTopic(t, "orders.by-hand", 1, nil)
 	fake.CreateTopic(t, "shipping.labels", 1, nil)
-	f.step(0, "Find drift")
+	f.step(tftest.Success, "Find drift")
 	alter(t, fake, "payments.booked", map[string]string{"retention.ms": "1000"})
-	f.step(1, "Find drift").says(t, `"payments.booked"] will be updated in-place`, "Plan: 0 to add, 1 to change")
+	f.step(tftest.Failure, "Find drift").Contains(t, `"payments.booked"] will be updated in-place`, "Plan: 0 to add, 1 to change")
 }
 
 func TestDocs_FleetRefusals(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t, kafkatest.StartFake(t, tieredFake()))
-	f.shell(0, "rm teams/payments.yaml; terraform init; ./each-team.sh terraform apply")
-	orders := readText(filepath.Join(f.folder, "teams/orders.yaml"))
+	f.shell(tftest.Success, "rm teams/payments.yaml; terraform init; ./each-team.sh terraform apply")
+	orders := readText(filepath.Join(f.Dir, "teams/orders.yaml"))
 	for _, mistake := range []struct{ old, written, message string }{
 		{"5GiB", "5GB", "orders.created: write the size as 512MiB or 5GiB."},
 		{"5GiB", "5368709120", "orders.created: write the size as 512MiB or 5GiB."},
@@ -138,16 +139,16 @@ func TestDocs_FleetRefusals(t *testing.T) {
 		{"5GiB", "50GiB", "Error: Storage limit exceeded"},
 	} {
 		f.edit("orders", func(string) string { return strings.ReplaceAll(orders, mistake.old, mistake.written) })
-		got := f.step(1, "Plan")
-		got.says(t, mistake.message)
-		if n := got.count("Error:"); n != 1 {
-			t.Errorf("%d errors:\n%s", n, got.text)
+		got := f.step(tftest.Failure, "Plan")
+		got.Contains(t, mistake.message)
+		if n := got.Count("Error:"); n != 1 {
+			t.Errorf("%d errors:\n%s", n, got.Text)
 		}
 	}
-	f.report().says(t, "The plan fails", "over the limit of 600.0 GiB by ")
+	f.report().Contains(t, "The plan fails", "over the limit of 600.0 GiB by ")
 
-	f.shell(0, "mv teams/orders.yaml teams/shipping.yaml")
-	f.step(1, "Find drift").says(t, `"shipping is not in budgets.yaml"`,
+	f.shell(tftest.Success, "mv teams/orders.yaml teams/shipping.yaml")
+	f.step(tftest.Failure, "Find drift").Contains(t, `"shipping is not in budgets.yaml"`,
 		"Error: teams/orders.yaml is missing, but the workspace orders has topics.")
 }
 
@@ -155,22 +156,22 @@ func TestDocs_FleetRefusals(t *testing.T) {
 func TestDocs_FleetByTime(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t, kafkatest.StartFake(t, tieredFake()))
-	line := blocksOf(readText(filepath.Join(f.folder, "README.md")), "terraform")[0]
-	main := strings.Replace(readText(filepath.Join(f.folder, "main.tf")),
+	line := blocksOf(readText(filepath.Join(f.Dir, "README.md")), "terraform")[0]
+	main := strings.Replace(readText(filepath.Join(f.Dir, "main.tf")),
 		"storage_quota {\n", "storage_quota {\n"+line, 1)
-	f.writeFiles(map[string]string{"main.tf": main})
-	f.shell(0, "rm teams/payments.yaml; terraform init")
+	f.WriteFiles(map[string]string{"main.tf": main})
+	f.shell(tftest.Success, "rm teams/payments.yaml; terraform init")
 	const byTime = "# ended by returns only\rorders.created:\r  keep: 7d\r  deletion_protection: false\r"
 	f.edit("orders", func(string) string { return byTime })
-	f.step(0, "Apply").says(t, "1 added")
+	f.step(tftest.Success, "Apply").Contains(t, "1 added")
 
 	f.edit("orders", func(string) string { return "# none left\n" })
-	f.step(0, "Apply").says(t, "1 destroyed")
-	f.shell(0, "rm teams/orders.yaml")
-	f.step(0, "Find drift")
+	f.step(tftest.Success, "Apply").Contains(t, "1 destroyed")
+	f.shell(tftest.Success, "rm teams/orders.yaml")
+	f.step(tftest.Success, "Find drift")
 }
 
 func TestDocs_QuickstartTest(t *testing.T) {
 	t.Parallel()
-	copyExample(t, "quickstart").must(0, "test", "-no-color")
+	copyExample(t, "quickstart").MustRun(tftest.Success, "test", "-no-color")
 }

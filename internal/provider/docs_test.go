@@ -19,6 +19,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 const (
@@ -49,15 +50,15 @@ func blocksOf(page, language string) []string {
 }
 
 // writeExample writes a block that may require the provider itself, and gives it the cluster's address.
-func (w *workspace) writeExample(fake *kafkatest.Fake, text string) {
+func writeExample(w *tftest.Workspace, fake *kafkatest.Fake, text string) {
 	servers := `"` + strings.ReplaceAll(fake.Bootstrap(), ",", `","`) + `"`
-	w.env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], w.env["KAFKASTORAGE_TLS_ENABLED"] = fake.Bootstrap(), "false"
+	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], w.Env["KAFKASTORAGE_TLS_ENABLED"] = fake.Bootstrap(), "false"
 	text = strings.ReplaceAll(text, `"kafka.example.com:9093"`, servers)
 	if !strings.Contains(text, "required_providers") {
-		text = requiresProvider + text
+		text = tftest.RequiredProviders + text
 	}
-	if err := os.WriteFile(filepath.Join(w.folder, "main.tf"), []byte(text), 0o600); err != nil {
-		w.t.Fatal(err)
+	if err := os.WriteFile(filepath.Join(w.Dir, "main.tf"), []byte(text), 0o600); err != nil {
+		w.T.Fatal(err)
 	}
 }
 
@@ -126,23 +127,23 @@ func runExample(t *testing.T, block string, others []string) {
 	for _, foreign := range foreignTopic.FindAllStringSubmatch(block+declared, -1) {
 		fake.CreateTopic(t, foreign[1], 3, nil)
 	}
-	w := newWorkspace(t, "")
+	w := tftest.NewWorkspace(t, "")
 	if strings.HasPrefix(block, "import {") { // the topic is there as its resource describes it
-		w.writeExample(fake, declared)
-		w.apply(0)
-		w.must(0, "state", "rm", strings.TrimSpace(regexp.MustCompile(`to = (.*)`).FindStringSubmatch(block)[1]))
+		writeExample(w, fake, declared)
+		w.Apply(tftest.Success)
+		w.MustRun(tftest.Success, "state", "rm", strings.TrimSpace(regexp.MustCompile(`to = (.*)`).FindStringSubmatch(block)[1]))
 	} else if strings.HasPrefix(block, "removed {") {
-		w.writeExample(fake, declared)
-		w.apply(0)
+		writeExample(w, fake, declared)
+		w.Apply(tftest.Success)
 		declared = ""
 	}
-	w.writeExample(fake, block+declared)
-	w.apply(0)
+	writeExample(w, fake, block+declared)
+	w.Apply(tftest.Success)
 	if needsCluster.MatchString(block + declared) {
-		w.plan(0)
+		w.Plan(tftest.NoChanges)
 	}
 	for _, answer := range outputWithAnswer.FindAllStringSubmatch(block, -1) {
-		if got := w.must(0, "output", "-json", answer[1]).text; strings.Trim(got, "\"\n") != answer[2] {
+		if got := w.MustRun(tftest.Success, "output", "-json", answer[1]).Text; strings.Trim(got, "\"\n") != answer[2] {
 			t.Errorf("%s = %s, the example says %s", answer[1], got, answer[2])
 		}
 	}
@@ -168,10 +169,10 @@ func TestDocs_ReadmeRefusal(t *testing.T) {
 	page := readText(readme)
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "telemetry", 24, map[string]string{"retention.bytes": "21474836480"})
-	w := newWorkspace(t, "")
-	w.writeExample(fake, blocksOf(page, "terraform")[0])
+	w := tftest.NewWorkspace(t, "")
+	writeExample(w, fake, blocksOf(page, "terraform")[0])
 	title, detail, _ := strings.Cut(blocksOf(page, "text")[0], "\n\n")
-	w.plan(1).says(t, title, strings.TrimSpace(detail))
+	w.Plan(tftest.Failure).Contains(t, title, strings.TrimSpace(detail))
 }
 
 // The data source's page shows the report of its own example, and where it is in the plan.
@@ -180,14 +181,14 @@ func TestDocs_StorageReport(t *testing.T) {
 	page := docs("data-sources/reserved_storage.md")
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "telemetry", 12, map[string]string{"retention.bytes": "21474836480"})
-	w := newWorkspace(t, "")
-	w.writeExample(fake, blocksOf(page, "terraform")[0])
-	w.env["KAFKASTORAGE_CAPACITY_BYTES"] = "1099511627776"
-	w.plan(2, "-out=saved")
+	w := tftest.NewWorkspace(t, "")
+	writeExample(w, fake, blocksOf(page, "terraform")[0])
+	w.Env["KAFKASTORAGE_CAPACITY_BYTES"] = "1099511627776"
+	w.Plan(tftest.Changes, "-out=saved")
 	var plan struct {
-		Prior state `json:"prior_state"`
+		Prior tftest.State `json:"prior_state"`
 	}
-	if err := json.Unmarshal([]byte(w.must(0, "show", "-json", "saved").text), &plan); err != nil {
+	if err := json.Unmarshal([]byte(w.MustRun(tftest.Success, "show", "-json", "saved").Text), &plan); err != nil {
 		t.Fatal(err)
 	}
 	resources := plan.Prior.Values.RootModule.Resources
@@ -208,7 +209,7 @@ func TestDocs_Pipeline(t *testing.T) {
 	page := docs("guides/pipelines.md")
 	commands := strings.Split(blocksOf(page, "shell")[0], "\n")
 	plan, apply := strings.Fields(commands[0])[1:], strings.Fields(commands[1])[1:]
-	w := newWorkspace(t, "")
+	w := tftest.NewWorkspace(t, "")
 	ephemeral := blocksOf(page, "terraform")[0]
 	_, fromEnvironment, _ := strings.Cut(ephemeral, "\n}\n") // without the variable
 	fromEnvironment = strings.Replace(fromEnvironment, "password  = var.kafka_password", "", 1)
@@ -220,30 +221,30 @@ func TestDocs_Pipeline(t *testing.T) {
 		{fromEnvironment, "KAFKASTORAGE_SASL_PASSWORD", false},
 		{strings.Replace(ephemeral, "ephemeral", "sensitive", 1), variable, true},
 	} {
-		w.env[way.variable] = secret
-		w.writeExample(fake, way.provider+topic("t", i+1, ""))
-		w.must(0, plan...)
+		w.Env[way.variable] = secret
+		writeExample(w, fake, way.provider+topic("t", i+1, ""))
+		w.MustRun(tftest.Success, plan...)
 		if i == 0 {
-			delete(w.env, variable)
-			w.must(1, apply...).says(t, "kafka_password")
-			w.env[variable] = secret
+			delete(w.Env, variable)
+			w.MustRun(tftest.Failure, apply...).Contains(t, "kafka_password")
+			w.Env[variable] = secret
 		}
-		w.must(0, apply...)
-		delete(w.env, way.variable)
-		if written := w.stores(secret); written != way.stored {
+		w.MustRun(tftest.Success, apply...)
+		delete(w.Env, way.variable)
+		if written := stores(w, secret); written != way.stored {
 			t.Errorf("way %d: the password is in a file: %t", i, written)
 		}
 	}
-	w.env[variable], w.env["KAFKASTORAGE_CAPACITY_BYTES"] = secret, "1"
-	w.writeExample(fake, ephemeral+topic("t", 4, ""))
-	w.must(1, plan...)
-	w.must(1, apply...).says(t, "Cannot apply incomplete plan")
+	w.Env[variable], w.Env["KAFKASTORAGE_CAPACITY_BYTES"] = secret, "1"
+	writeExample(w, fake, ephemeral+topic("t", 4, ""))
+	w.MustRun(tftest.Failure, plan...)
+	w.MustRun(tftest.Failure, apply...).Contains(t, "Cannot apply incomplete plan")
 }
 
 // stores says whether a text is in the state or in plan.tfplan, which is an archive.
-func (w *workspace) stores(text string) bool {
-	content := readText(filepath.Join(w.folder, "terraform.tfstate"))
-	archive := known(zip.OpenReader(filepath.Join(w.folder, "plan.tfplan")))
+func stores(w *tftest.Workspace, text string) bool {
+	content := readText(filepath.Join(w.Dir, "terraform.tfstate"))
+	archive := known(zip.OpenReader(filepath.Join(w.Dir, "plan.tfplan")))
 	defer archive.Close()
 	for _, file := range archive.File {
 		content += string(known(io.ReadAll(known(file.Open()))))
@@ -258,9 +259,9 @@ func TestDocs_Policy(t *testing.T) {
 	if os.Getenv("CI") != "true" {
 		t.Skip("only CI builds the Open Policy Agent, which takes minutes")
 	}
-	w := on(t, plainKafka(kafkatest.StartFake(t, tieredFake())))
+	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, tieredFake())))
 	page := docs("guides/policies.md")
-	w.writeFiles(map[string]string{"policy.rego": blocksOf(page, "rego")[0]})
+	w.WriteFiles(map[string]string{"policy.rego": blocksOf(page, "rego")[0]})
 	_, command, _ := strings.Cut(blocksOf(page, "shell")[0], "\nopa ")
 	sized := func(name string, gibibytes int) string {
 		body := fmt.Sprintf("replication_factor = 1\n  config = { \"retention.bytes\" = %d }", gibibytes<<30)
@@ -271,7 +272,7 @@ func TestDocs_Policy(t *testing.T) {
 		{
 			`{"plan": %s}`, // HCP Terraform's
 			sized("a", 120) + sized("b", 60) + topic("unbounded", 1, `config = { "retention.bytes" = -1 }`) +
-				later("later", "3") + "resource \"kafkastorage_topic\" \"unknown\" {\n  name = \"unknown\"\n" +
+				unknownUntilApply("later", "3") + "resource \"kafkastorage_topic\" \"unknown\" {\n  name = \"unknown\"\n" +
 				"  partitions = terraform_data.later.output\n}\n",
 			// For a, 60 GiB and the indexes of 60 segments; for b, 61 GiB and the indexes of 61 segments
 			`kafkastorage_topic.unbounded has no size limit: set retention.bytes
@@ -280,20 +281,20 @@ this plan adds 132460314624 bytes of reserved storage, more than 107374182400
 `,
 		},
 	} {
-		w.write(test.configuration)
-		w.plan(2, "-out=saved")
-		_, plan, _ := strings.Cut(w.must(0, "show", "-json", "saved").text, "{")
-		w.writeFiles(map[string]string{"plan.json": fmt.Sprintf(test.input, "{"+plan)})
+		w.Write(test.configuration)
+		w.Plan(tftest.Changes, "-out=saved")
+		_, plan, _ := strings.Cut(w.MustRun(tftest.Success, "show", "-json", "saved").Text, "{")
+		w.WriteFiles(map[string]string{"plan.json": fmt.Sprintf(test.input, "{"+plan)})
 		// In a module of its own, and built slowly, beside the other tests
 		const program = "go run -p=1 github.com/open-policy-agent/opa@v1.22.4 "
 		opa := exec.CommandContext(t.Context(), "sh", "-c", program+command)
-		opa.Dir, opa.Stderr = w.folder, t.Output()
+		opa.Dir, opa.Stderr = w.Dir, t.Output()
 		denied, err := opa.Output()
 		if string(denied) != test.denied || (err != nil) != (test.denied != "") {
 			t.Errorf("denied, with %v:\n%s", err, denied)
 		}
 		if err == nil {
-			w.must(0, "apply", "-no-color", "saved")
+			w.MustRun(tftest.Success, "apply", "-no-color", "saved")
 		}
 	}
 }

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 const fn = "provider::kafkastorage::"
@@ -53,7 +55,7 @@ func TestFunctionArgumentsMixedAndNull(t *testing.T) {
 		name := fmt.Sprintf("o%d", i)
 		outputs[name], expected[name] = c.expression, c.want
 	}
-	got := newWorkspace(t, expressions(outputs)).outputs()
+	got := tftest.NewWorkspace(t, expressions(outputs)).Outputs()
 	for name, want := range expected {
 		if fmt.Sprint(got[name]) != want {
 			t.Errorf("%s = %v, want %s", outputs[name], got[name], want)
@@ -94,12 +96,12 @@ func TestFunctionArguments_ErrorsNameTheAttribute(t *testing.T) {
 		outputs[fmt.Sprintf("o%d", i)] = expression
 		i++
 	}
-	got := newWorkspace(t, expressions(outputs)).plan(1)
-	if n := got.count("Error:"); n != len(wrong) {
-		t.Errorf("%d errors, want %d:\n%s", n, len(wrong), got.text)
+	got := tftest.NewWorkspace(t, expressions(outputs)).Plan(tftest.Failure)
+	if n := got.Count("Error:"); n != len(wrong) {
+		t.Errorf("%d errors, want %d:\n%s", n, len(wrong), got.Text)
 	}
 	for _, text := range wrong {
-		got.says(t, text)
+		got.Contains(t, text)
 	}
 }
 
@@ -107,7 +109,7 @@ func TestFunctionArguments_ErrorsNameTheAttribute(t *testing.T) {
 // in a variable's own validation, too.
 func TestFunctionNullInSum(t *testing.T) {
 	t.Parallel()
-	w := on(t, `
+	w := tftest.WithProvider(t, `
 variable "retention" {
   default = "1GiB"
   validation {
@@ -123,9 +125,9 @@ locals {
   bytes = [for topic in local.topics : provider::kafkastorage::reserved_bytes(topic, { platform = "event_streams" })]
 }
 `)
-	w.write("output \"x\" {\n  value = sum(local.bytes)\n}\n")
-	w.plan(1).says(t, "sum")
-	w.write("output \"x\" {\n  value = sum([for n in local.bytes : n if n != null])\n}\n")
-	w.plan(2).says(t, "+ x = 1673527296")
-	w.plan(1, "-var=retention=11GiB").says(t, "At most 10 GiB.")
+	w.Write("output \"x\" {\n  value = sum(local.bytes)\n}\n")
+	w.Plan(tftest.Failure).Contains(t, "sum")
+	w.Write("output \"x\" {\n  value = sum([for n in local.bytes : n if n != null])\n}\n")
+	w.Plan(tftest.Changes).Contains(t, "+ x = 1673527296")
+	w.Plan(tftest.Failure, "-var=retention=11GiB").Contains(t, "At most 10 GiB.")
 }

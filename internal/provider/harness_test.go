@@ -18,6 +18,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/provider"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/server"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // casesVariable is how many random cases a test tries.
@@ -37,11 +38,9 @@ func TestMain(m *testing.M) {
 		}
 	}
 	code := kafkatest.Main(m)
-	for _, cleanup := range cleanups {
-		if err := cleanup(); err != nil {
-			fmt.Fprintln(os.Stderr, err)
-			code = 1
-		}
+	if err := tftest.Cleanup(); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		code = 1
 	}
 	os.Exit(code)
 }
@@ -112,8 +111,8 @@ func tiered(topic, body string) string {
 	return fmt.Sprintf("resource \"kafkastorage_topic_tiered_storage\" \"t\" {\n  topic = %s\n  %s\n}\n", topic, body)
 }
 
-// later is a value that is known only after apply.
-func later(name, value string) string {
+// unknownUntilApply is a value that is known only after apply.
+func unknownUntilApply(name, value string) string {
 	return fmt.Sprintf("resource \"terraform_data\" %q {\n  input = %s\n}\n", name, value)
 }
 
@@ -150,4 +149,10 @@ func sets(t *testing.T, fake *kafkatest.Fake, topic string, want map[string]stri
 	if diff := cmp.Diff(want, fake.Overrides(topic), cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("settings of %s (-want +got):\n%s", topic, diff)
 	}
+}
+
+// importTopic imports topic "t" to the address that [topic] gives it.
+func importTopic(w *tftest.Workspace, name string) {
+	w.T.Helper()
+	w.MustRun(tftest.Success, "import", "-no-color", "-input=false", topicT, name)
 }

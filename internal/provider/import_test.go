@@ -21,6 +21,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-testing/tfversion"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // awkwardTopics are topics that a takeover must not stumble over: nothing set, values in odd
@@ -64,18 +65,18 @@ func untouched(t *testing.T, fake *kafkatest.Fake) {
 func TestImport_GeneratedConfigurationPlansClean(t *testing.T) {
 	t.Parallel()
 	fake := awkwardCluster(t)
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	var blocks strings.Builder
 	for i, name := range slices.Sorted(maps.Keys(awkwardTopics)) {
 		fmt.Fprintf(&blocks, "import {\n  to = kafkastorage_topic.t%d\n  id = %q\n}\n", i, name)
 	}
-	w.write("import {\n  to = " + tieredT + "\n  id = \"tiered\"\n}\n")
-	plan := w.must(0, "plan", "-no-color", "-input=false", "-generate-config-out=tiered.txt")
-	plan.says(t, "1 to import, 0 to add, 0 to change")
-	w.write(blocks.String())
+	w.Write("import {\n  to = " + tieredT + "\n  id = \"tiered\"\n}\n")
+	plan := w.MustRun(tftest.Success, "plan", "-no-color", "-input=false", "-generate-config-out=tiered.txt")
+	plan.Contains(t, "1 to import, 0 to add, 0 to change")
+	w.Write(blocks.String())
 	summary := fmt.Sprintf("%d to import, 0 to add, 0 to change, 0 to destroy", len(awkwardTopics))
-	w.must(0, "plan", "-no-color", "-input=false", "-generate-config-out=generated.tf").says(t, summary)
-	generated, err := os.ReadFile(filepath.Join(w.folder, "generated.tf"))
+	w.MustRun(tftest.Success, "plan", "-no-color", "-input=false", "-generate-config-out=generated.tf").Contains(t, summary)
+	generated, err := os.ReadFile(filepath.Join(w.Dir, "generated.tf"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,19 +93,19 @@ func TestTopicEmptyConfigAfterImport(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 2, nil)
-	w := on(t, plainKafka(fake))
-	w.write(topic("t", 2, "config = {}"))
-	w.must(1, "import", "-no-color", "-input=false", topicT, "absent").says(t, titleImport, `"absent"`)
-	w.must(1, "import", "-no-color", "-input=false", topicT, "").says(t, titleImport)
-	w.importTopic("t")
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Write(topic("t", 2, "config = {}"))
+	w.MustRun(tftest.Failure, "import", "-no-color", "-input=false", topicT, "absent").Contains(t, titleImport, `"absent"`)
+	w.MustRun(tftest.Failure, "import", "-no-color", "-input=false", topicT, "").Contains(t, titleImport)
+	importTopic(w, "t")
 	fake.ForgetRequests()
-	w.apply(0)
+	w.Apply(tftest.Success)
 	for kind := range fake.Requests() {
 		if strings.Contains(kind, "Alter") || strings.Contains(kind, "CreatePartitions") {
 			t.Errorf("%s was sent for a change of form", kind)
 		}
 	}
-	w.plan(0)
+	w.Plan(tftest.NoChanges)
 }
 
 // An import block may name a topic by its identity, where Terraform is new enough. Up to 1.11 it

@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
@@ -88,10 +89,10 @@ func (c realCluster) checked(rounds *int64) {
 var upTo = regexp.MustCompile(`deletes up to ([0-9.]+) (\w+) of it`)
 
 // warnedLosses are the texts of a plan's warnings of records that go, by topic.
-func (w *workspace) warnedLosses() map[string]string {
-	w.t.Helper()
+func warnedLosses(w *tftest.Workspace) map[string]string {
+	w.T.Helper()
 	warned := map[string]string{}
-	for line := range strings.Lines(w.must(0, "plan", "-json", "-input=false").text) {
+	for line := range strings.Lines(w.MustRun(tftest.Success, "plan", "-json", "-input=false").Text) {
 		var message struct {
 			Diagnostic struct{ Summary, Detail string }
 		}
@@ -112,7 +113,7 @@ func TestRealLoss_NoRecordGoesWithoutAWord(t *testing.T) {
 	}
 	c, random, rounds := freshReal(t, realTiered), rand.New(rand.NewPCG(28, 0)), int64(0)
 	c.create(kafkatest.RealTopic{Name: "sentinel", Partitions: 1, Settings: map[string]string{"retention.ms": "1"}})
-	w := on(t, plainKafka(c))
+	w := tftest.WithProvider(t, plainKafka(c))
 	var topics []lossCase
 	before, after := "", ""
 	for i := range cases {
@@ -120,8 +121,8 @@ func TestRealLoss_NoRecordGoesWithoutAWord(t *testing.T) {
 		topics = append(topics, one)
 		before, after = before+topic(one.name, 1, one.before), after+topic(one.name, 1, one.after)
 	}
-	w.write(before)
-	w.apply(0)
+	w.Write(before)
+	w.Apply(tftest.Success)
 	for _, one := range topics {
 		c.do(func(ctx context.Context) error {
 			return kafkatest.WriteAged(ctx, c.Bootstrap(), one.name, lossRecord, one.ages)
@@ -134,9 +135,9 @@ func TestRealLoss_NoRecordGoesWithoutAWord(t *testing.T) {
 			return !one.tiered || o.EarliestLocal == min(10, int64(len(one.ages)))
 		})
 	}
-	w.write(after)
-	warned := w.warnedLosses()
-	w.apply(0)
+	w.Write(after)
+	warned := warnedLosses(w)
+	w.Apply(tftest.Success)
 	c.checked(&rounds)
 	count := map[string]int{}
 	for _, one := range topics {

@@ -19,6 +19,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // otherTopic is a topic resource of another provider, with the attributes that its documentation lists.
@@ -90,7 +91,7 @@ var movedSettings = []map[string]string{
 func TestRealMove_PlansClean(t *testing.T) {
 	const each = 20
 	c := freshReal(t, realTiered)
-	w := on(t, plainKafka(c))
+	w := tftest.WithProvider(t, plainKafka(c))
 	topics := map[string]map[string]string{}
 	for i := range each {
 		topics[fmt.Sprintf("t.%02d", i)] = movedSettings[i%len(movedSettings)]
@@ -116,42 +117,42 @@ func TestRealMove_PlansClean(t *testing.T) {
 	}
 	clients := user("u", "moved", "512", "iterations = 8192\n  password = \"secret\"") +
 		clientQuota("q", "user = \"moved\"\n  producer_byte_rate = 1000")
-	w.settle(clients) // as the other provider has left them
+	w.Converge(clients) // as the other provider has left them
 	resources = append(resources, otherClients)
-	w.write(configuration + clients)
-	w.writeFiles(map[string]string{"terraform.tfstate": fmt.Sprintf(
+	w.Write(configuration + clients)
+	w.WriteFiles(map[string]string{"terraform.tfstate": fmt.Sprintf(
 		`{"version": 4, "serial": 1, "lineage": "l", "resources": [%s]}`, strings.Join(resources, ","))})
-	w.standIn()
+	standIn(w)
 	command := blocksOf(docs("guides/migrating.md"), "shell")[0]
-	if got := w.startProgram("bash", "-euo", "pipefail", "-c", command).outcome(); got.code != 0 {
-		t.Fatal(got.text)
+	if got := w.StartProgram("bash", "-euo", "pipefail", "-c", command).Wait(); got.Code != 0 {
+		t.Fatal(got.Text)
 	}
 
-	plan := w.plan(2)
-	plan.says(t, "Plan: 0 to add, 0 to change, 0 to destroy.")
-	if n := plan.count(" has moved to "); n != each*len(otherTopics)+2 {
+	plan := w.Plan(tftest.Changes)
+	plan.Contains(t, "Plan: 0 to add, 0 to change, 0 to destroy.")
+	if n := plan.Count(" has moved to "); n != each*len(otherTopics)+2 {
 		t.Errorf("%d resources have moved", n)
 	}
-	w.apply(0)
-	w.plan(0)
-	w.settle(configuration) // the cluster is shared
+	w.Apply(tftest.Success)
+	w.Plan(tftest.NoChanges)
+	w.Converge(configuration) // the cluster is shared
 }
 
 // standIn gives Terraform something to start for the providers of a state, which it has to, but asks them nothing.
-func (w *workspace) standIn() {
-	w.t.Helper()
-	built, err := builtProvider()
+func standIn(w *tftest.Workspace) {
+	w.T.Helper()
+	built, err := tftest.ProviderDir()
 	if err != nil {
-		w.t.Fatal(err)
+		w.T.Fatal(err)
 	}
-	folder, overrides, settings := w.t.TempDir(), "dev_overrides {\n", w.env["TF_CLI_CONFIG_FILE"]
+	folder, overrides, settings := w.T.TempDir(), "dev_overrides {\n", w.Env["TF_CLI_CONFIG_FILE"]
 	for _, other := range otherTopics {
 		program := filepath.Join(folder, "terraform-provider-"+path.Base(other.provider))
 		if err := os.Symlink(filepath.Join(built, "terraform-provider-kafkastorage"), program); err != nil {
-			w.t.Fatal(err)
+			w.T.Fatal(err)
 		}
 		overrides += fmt.Sprintf("    %q = %q\n", other.provider, folder)
 	}
-	w.writeFiles(map[string]string{"rc": strings.Replace(readText(settings), "dev_overrides {\n", overrides, 1)})
-	w.env["TF_CLI_CONFIG_FILE"] = filepath.Join(w.folder, "rc")
+	w.WriteFiles(map[string]string{"rc": strings.Replace(readText(settings), "dev_overrides {\n", overrides, 1)})
+	w.Env["TF_CLI_CONFIG_FILE"] = filepath.Join(w.Dir, "rc")
 }

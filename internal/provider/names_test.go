@@ -18,6 +18,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // addresses are a configuration: the topic at each address of one kind of resource.
@@ -99,8 +100,8 @@ func (a *addresses) change(random *rand.Rand, kind string, step int) readdressin
 }
 
 // write writes the configuration. more is more of it; a blank one has blocks created before they are destroyed.
-func (a addresses) write(w *workspace, kind, more string) {
-	w.t.Helper()
+func (a addresses) write(w *tftest.Workspace, kind, more string) {
+	w.T.Helper()
 	argument, body := "name", ""
 	if kind != topicKind {
 		argument, body = "topic", consents
@@ -125,14 +126,14 @@ func (a addresses) write(w *workspace, kind, more string) {
 	for label, topic := range a.modules {
 		text += fmt.Sprintf("module %q {\n  source = \"./module\"\n  topic = %q\n}\n", label, topic)
 	}
-	w.write(text)
-	folder := filepath.Join(w.folder, "module")
+	w.Write(text)
+	folder := filepath.Join(w.Dir, "module")
 	if err := os.MkdirAll(folder, 0o700); err != nil {
-		w.t.Fatal(err)
+		w.T.Fatal(err)
 	}
-	module := requiresProvider + "variable \"topic\" {}\n" + one("t", "", "var.topic")
+	module := tftest.RequiredProviders + "variable \"topic\" {}\n" + one("t", "", "var.topic")
 	if err := os.WriteFile(filepath.Join(folder, "main.tf"), []byte(module), 0o600); err != nil {
-		w.t.Fatal(err)
+		w.T.Fatal(err)
 	}
 }
 
@@ -186,10 +187,10 @@ func readdress(t *testing.T, seed uint64, steps int) {
 		}
 		return fmt.Sprintf("%x after %d writes", info.TopicID, writes)
 	}
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	now.write(w, kind, "")
-	w.must(0, "get", "-no-color")
-	w.apply(0)
+	w.MustRun(tftest.Success, "get", "-no-color")
+	w.Apply(tftest.Success)
 	random := rand.New(rand.NewPCG(seed, 20)) //nolint:gosec // no secret
 	for step := range steps {
 		next := now.clone()
@@ -199,27 +200,27 @@ func readdress(t *testing.T, seed uint64, steps int) {
 		for _, topic := range now.topics() {
 			before[topic] = records(topic)
 		}
-		w.env["KAFKASTORAGE_ADOPT_EXISTING"] = strconv.FormatBool(adopt)
+		w.Env["KAFKASTORAGE_ADOPT_EXISTING"] = strconv.FormatBool(adopt)
 		if change.taint != "" {
-			w.taint(change.taint)
+			w.Taint(change.taint)
 		}
 		next.write(w, kind, change.more)
 		apply := []string{"apply", "-no-color", "-auto-approve", "-parallelism=" + parallelism}
-		got := w.run(append(apply, change.options...)...)
-		refused := got.code != 0
+		got := w.Run(append(apply, change.options...)...)
+		refused := got.Code != 0
 		t.Logf("%s: %s, adopt %v, parallelism %s: refused %v", kind, change.what, adopt, parallelism, refused)
 		if refused && change.legal {
-			t.Errorf("refused although legal:\n%s", got.text)
+			t.Errorf("refused although legal:\n%s", got.Text)
 		}
 		for topic, had := range before {
 			asked := topic == change.replaced || !slices.Contains(next.topics(), topic)
 			if has := records(topic); has != had && (refused || !asked) {
-				t.Errorf("%q was %s and is %s:\n%s", topic, had, has, got.text)
+				t.Errorf("%q was %s and is %s:\n%s", topic, had, has, got.Text)
 			}
 		}
 		for _, topic := range next.topics() {
 			if !refused && !fake.Has(topic) {
-				t.Errorf("%q is not there:\n%s", topic, got.text)
+				t.Errorf("%q is not there:\n%s", topic, got.Text)
 			}
 		}
 		if t.Failed() {
@@ -228,22 +229,22 @@ func readdress(t *testing.T, seed uint64, steps int) {
 		if !refused {
 			now = next
 		} else if change.taint != "" {
-			w.must(0, "untaint", "-no-color", change.taint)
+			w.MustRun(tftest.Success, "untaint", "-no-color", change.taint)
 		}
 	}
 	now.write(w, kind, "")
-	w.plan(0)
+	w.Plan(tftest.NoChanges)
 }
 
 // Also where the topic has been changed before, which leaves private data in the state.
 func TestNames_ARenamedBlockIsRefusedAfterAnUpdate(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(topic("t", 1, ""))
-	w.settle(topic("t", 2, ""))
-	w.write(topicAt("renamed", "t", 2, ""))
-	w.plan(1).says(t, "Error: "+titleTwice, "moved {")
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(topic("t", 1, ""))
+	w.Converge(topic("t", 2, ""))
+	w.Write(topicAt("renamed", "t", 2, ""))
+	w.Plan(tftest.Failure).Contains(t, "Error: "+titleTwice, "moved {")
 }
 
 // Stacks allow deferrals in plans too, so that a plan looks like an apply until it refreshes something.
@@ -280,8 +281,8 @@ func TestNames_APlanOfAStackRefusesATopicThatExists(t *testing.T) {
 func TestNames_ASpreadCreateBeforeDestroyIsNamed(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(topic("t", 1, "") + `
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(topic("t", 1, "") + `
 resource "terraform_data" "after" {
   input = kafkastorage_topic.t.name
   lifecycle {
@@ -289,6 +290,6 @@ resource "terraform_data" "after" {
   }
 }
 `)
-	w.apply(1, "-replace="+topicT).says(t, "remove create_before_destroy, here or in a resource that refers to it")
-	w.plan(0)
+	w.Apply(tftest.Failure, "-replace="+topicT).Contains(t, "remove create_before_destroy, here or in a resource that refers to it")
+	w.Plan(tftest.NoChanges)
 }

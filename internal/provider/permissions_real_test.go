@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // The ACLs of the guide are enough for everything that it grants them for, and each one is needed: without it, the plan
@@ -43,10 +44,10 @@ func TestRealPermissions_OfTheGuide(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			before, after := paymentTopics("old", 1, 1), paymentTopics("new", 2, test.replicas)
-			w := on(t, c.as(kafkatest.UserRoot, ""))
-			w.settle(before)
-			w.head = c.as(kafkatest.UserWriter, test.quota)
-			w.write(after)
+			w := tftest.WithProvider(t, c.as(kafkatest.UserRoot, ""))
+			w.Converge(before)
+			w.Header = c.as(kafkatest.UserWriter, test.quota)
+			w.Write(after)
 			grants := slices.Concat(test.has, test.needed)
 			for _, grant := range test.needed {
 				for _, operation := range grant.Operations {
@@ -59,18 +60,18 @@ func TestRealPermissions_OfTheGuide(t *testing.T) {
 						resource = "--topic '" + strings.TrimSuffix(grant.TopicPrefix, "*")
 					}
 					command := regexp.MustCompile("--operation " + operation + "( --operation [A-Za-z]+)* " + resource)
-					if got := w.run("plan", "-no-color", "-input=false"); !command.MatchString(got.flat()) {
-						t.Errorf("without %s %s:\n%s", operation, resource, got.text)
+					if got := w.Run("plan", "-no-color", "-input=false"); !command.MatchString(got.Flat()) {
+						t.Errorf("without %s %s:\n%s", operation, resource, got.Text)
 					}
 				}
 			}
 			c.SetGrants(t, kafkatest.UserWriter, grants...)
-			w.plan(2).silent(t, "kafka-acls.sh")
+			w.Plan(tftest.Changes).Omits(t, "kafka-acls.sh")
 			if strings.HasSuffix(test.name, "plans") {
-				w.head = c.as(kafkatest.UserRoot, "")
+				w.Header = c.as(kafkatest.UserRoot, "")
 			}
-			w.settle(after)
-			w.destroy(0)
+			w.Converge(after)
+			w.Destroy(tftest.Success)
 		})
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // After an upgrade, the configuration and state of every release must give an empty plan. Each folder in
@@ -29,12 +30,12 @@ func TestReleases_UpgradePlansNoChange(t *testing.T) {
 		t.Run(filepath.Base(folder), func(t *testing.T) {
 			t.Parallel()
 			fake := kafkatest.StartFake(t, tieredFake())
-			w := newWorkspace(t, "")
-			w.writeExample(fake, readText(filepath.Join(folder, "main.tf")))
+			w := tftest.NewWorkspace(t, "")
+			writeExample(w, fake, readText(filepath.Join(folder, "main.tf")))
 
-			from, to := filepath.Join(folder, "state.json"), filepath.Join(w.folder, "terraform.tfstate")
+			from, to := filepath.Join(folder, "state.json"), filepath.Join(w.Dir, "terraform.tfstate")
 			if os.Getenv("WRITE_RELEASE") == filepath.Base(folder) {
-				w.apply(0)
+				w.Apply(tftest.Success)
 				writeText(t, filepath.Join(folder, "acls.txt"), listACLs(t, fake))
 				from, to = to, from
 			} else {
@@ -43,7 +44,7 @@ func TestReleases_UpgradePlansNoChange(t *testing.T) {
 
 			// Topic IDs differ in every cluster.
 			writeText(t, to, regexp.MustCompile(`("topic_id": )"[^"]*"`).ReplaceAllString(readText(from), `$1""`))
-			w.plan(0).silent(t, "Warning", "changed outside")
+			w.Plan(tftest.NoChanges).Omits(t, "Warning", "changed outside")
 		})
 	}
 }
@@ -74,7 +75,7 @@ func (a releasedAttributes) tieredSettings() map[string]string {
 
 // restoreCluster recreates what a release left in the cluster. Topics come from its state. The other resources are
 // applied, which must create exactly the ACLs that the release created.
-func restoreCluster(t *testing.T, w *workspace, fake *kafkatest.Fake, folder string) {
+func restoreCluster(t *testing.T, w *tftest.Workspace, fake *kafkatest.Fake, folder string) {
 	t.Helper()
 	var saved struct {
 		Resources []struct {
@@ -102,7 +103,7 @@ func restoreCluster(t *testing.T, w *workspace, fake *kafkatest.Fake, folder str
 		return
 	}
 
-	w.apply(0, targets...)
+	w.Apply(tftest.Success, targets...)
 	if diff := cmp.Diff(readText(filepath.Join(folder, "acls.txt")), listACLs(t, fake)); diff != "" {
 		t.Errorf("ACLs (-released +now):\n%s", diff)
 	}

@@ -18,6 +18,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // What the data source says of a client is what the cluster lets it do, whatever the ACLs are.
@@ -27,7 +28,7 @@ func TestRealAccess_DataSourceSaysWhatTheClusterDoes(t *testing.T) {
 	for _, topic := range topics {
 		c.create(kafkatest.RealTopic{Name: topic, Partitions: 1})
 	}
-	w := on(t, c.as(kafkatest.UserRoot, ""))
+	w := tftest.WithProvider(t, c.as(kafkatest.UserRoot, ""))
 	random := rand.New(rand.NewPCG(5, 6))
 	for range 4 {
 		configuration := ""
@@ -48,9 +49,9 @@ func TestRealAccess_DataSourceSaysWhatTheClusterDoes(t *testing.T) {
 			}
 			configuration += "  }\n}\n"
 		}
-		w.write(configuration)
-		w.apply(0)
-		w.write(configuration + "data \"kafkastorage_access\" \"t\" {\n  for_each = toset([\"" +
+		w.Write(configuration)
+		w.Apply(tftest.Success)
+		w.Write(configuration + "data \"kafkastorage_access\" \"t\" {\n  for_each = toset([\"" +
 			strings.Join(topics, `", "`) + "\"])\n  topic = each.key\n}\n" +
 			"output \"t\" {\n" +
 			"  value = jsonencode({ for name, t in data.kafkastorage_access.t : name => t.clients })\n}\n")
@@ -58,7 +59,7 @@ func TestRealAccess_DataSourceSaysWhatTheClusterDoes(t *testing.T) {
 			Principal, Host string
 			Operations      []string
 		}
-		text, _ := w.outputs()["t"].(string)
+		text, _ := w.Outputs()["t"].(string)
 		if err := json.Unmarshal([]byte(text), &shown); err != nil {
 			t.Fatal(err)
 		}
@@ -78,14 +79,14 @@ func TestRealAccess_DataSourceSaysWhatTheClusterDoes(t *testing.T) {
 			t.Errorf("what %s may do (-cluster +data source):\n%s%s", kafkatest.UserWriter, diff, configuration)
 		}
 	}
-	w.destroy(0)
+	w.Destroy(tftest.Success)
 }
 
 // The life of a resource on a real authorizer.
 func TestRealAccess_Lifecycle(t *testing.T) {
 	c := freshSecure(t)
-	w := on(t, c.as(kafkatest.UserRoot, ""))
-	w.settle(accessOf("t", "User:writer", `
+	w := tftest.WithProvider(t, c.as(kafkatest.UserRoot, ""))
+	w.Converge(accessOf("t", "User:writer", `
   topics = {
     read  = ["orders.created"]
     write = ["billing.*"]
@@ -94,21 +95,21 @@ func TestRealAccess_Lifecycle(t *testing.T) {
   users   = { create_tokens = ["User:x"] }
   transactional_ids = { two_phase_commit = ["x"] }
   cluster = ["describe"]`))
-	w.settle(accessOf("t", "User:writer", `
+	w.Converge(accessOf("t", "User:writer", `
   host = "127.0.0.1"
   topics = { write = ["billing.*", "x"], read = [] }`))
-	w.must(0, "state", "rm", accessT)
-	w.must(0, "import", "-no-color", accessT, "User:writer|127.0.0.1|allow")
-	w.plan(0)
-	w.destroy(0)
+	w.MustRun(tftest.Success, "state", "rm", accessT)
+	w.MustRun(tftest.Success, "import", "-no-color", accessT, "User:writer|127.0.0.1|allow")
+	w.Plan(tftest.NoChanges)
+	w.Destroy(tftest.Success)
 
 	// From a token the provider does not know whom Kafka takes it for
-	w.settle(accessOf("t", "User:writer", `cluster = ["alter"]`))
+	w.Converge(accessOf("t", "User:writer", `cluster = ["alter"]`))
 	token := fmt.Sprintf("token = %q", c.Signer.Token(kafkatest.UserRoot))
-	w.head = c.provider(kafkatest.ListenerSASL, noTLS+oauth(token))
-	w.write("")
-	w.plan(2).says(t, "A principal loses the right to change ACLs", "User:writer may no longer")
-	w.apply(0)
+	w.Header = c.provider(kafkatest.ListenerSASL, noTLS+oauth(token))
+	w.Write("")
+	w.Plan(tftest.Changes).Contains(t, "A principal loses the right to change ACLs", "User:writer may no longer")
+	w.Apply(tftest.Success)
 	hasACLs(t, c)
 }
 
@@ -117,15 +118,15 @@ func TestRealAccess_Lifecycle(t *testing.T) {
 func TestRealAccess_NeedsTheRightsOfTheGuide(t *testing.T) {
 	c := freshSecure(t)
 	grants := known(kafkatest.ParseGrants(docs("guides/permissions.md")))["access"]
-	w := on(t, c.as(kafkatest.UserWriter, ""))
-	w.write(accessOf("t", "User:x", `topics = { read = ["x"] }`))
+	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+	w.Write(accessOf("t", "User:x", `topics = { read = ["x"] }`))
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Without(grants, grants[0], "Alter", "Describe")...)
-	w.plan(1).says(t, "ACLs cannot be changed", "--allow-principal User:writer --operation Alter --cluster")
+	w.Plan(tftest.Failure).Contains(t, "ACLs cannot be changed", "--allow-principal User:writer --operation Alter --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Without(grants, grants[0], "Alter")...)
-	w.plan(1).says(t, "ACLs cannot be read", "--operation Describe --cluster")
+	w.Plan(tftest.Failure).Contains(t, "ACLs cannot be read", "--operation Describe --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, grants...)
-	w.apply(0)
-	w.plan(0)
-	w.destroy(0)
+	w.Apply(tftest.Success)
+	w.Plan(tftest.NoChanges)
+	w.Destroy(tftest.Success)
 	c.SetGrants(t, kafkatest.UserWriter)
 }

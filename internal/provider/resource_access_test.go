@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 const accessT = "kafkastorage_access.t"
@@ -48,27 +49,27 @@ func reads(t *testing.T, c cluster, topics ...string) {
 func TestAccess_IsAdditiveUnlessExclusive(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	one, two := on(t, plainKafka(fake)), on(t, plainKafka(fake))
-	one.settle(accessOf("t", "User:app", `topics = { read = ["a", "shared"] }`))
-	two.settle(accessOf("t", "User:app", `topics = { read = ["b", "shared"], write = [] }`))
-	one.plan(0)
-	one.settle(accessOf("t", "User:app", `topics = { read = ["a2", "shared"] }`))
-	two.plan(0)
+	one, two := tftest.WithProvider(t, plainKafka(fake)), tftest.WithProvider(t, plainKafka(fake))
+	one.Converge(accessOf("t", "User:app", `topics = { read = ["a", "shared"] }`))
+	two.Converge(accessOf("t", "User:app", `topics = { read = ["b", "shared"], write = [] }`))
+	one.Plan(tftest.NoChanges)
+	one.Converge(accessOf("t", "User:app", `topics = { read = ["a2", "shared"] }`))
+	two.Plan(tftest.NoChanges)
 	reads(t, fake, "a2", "b", "shared")
 
 	exclusive := accessOf("t", "User:app", "exclusive = true\n  topics = { read = [\"a2\", \"shared\"] }")
-	one.refuse(exclusive, "Exclusive access would remove other ACLs", "allow User:app from *: read topics b")
-	one.head = providerBlock(fake.Bootstrap(), "adopt_existing = true")
-	one.write(exclusive)
-	one.plan(2).says(t, "Exclusive access removes other ACLs", "read topics b")
-	one.settle(exclusive)
+	one.ExpectError(exclusive, "Exclusive access would remove other ACLs", "allow User:app from *: read topics b")
+	one.Header = providerBlock(fake.Bootstrap(), "adopt_existing = true")
+	one.Write(exclusive)
+	one.Plan(tftest.Changes).Contains(t, "Exclusive access removes other ACLs", "read topics b")
+	one.Converge(exclusive)
 	reads(t, fake, "a2", "shared")
-	two.plan(2).says(t, `+ "b"`)
-	two.apply(0)
-	one.plan(2).says(t, `- "b"`)
-	one.apply(0)
+	two.Plan(tftest.Changes).Contains(t, `+ "b"`)
+	two.Apply(tftest.Success)
+	one.Plan(tftest.Changes).Contains(t, `- "b"`)
+	one.Apply(tftest.Success)
 	reads(t, fake, "a2", "shared")
-	one.destroy(0)
+	one.Destroy(tftest.Success)
 	reads(t, fake)
 }
 
@@ -115,23 +116,23 @@ func TestAccess_IsCheckedAtPlan(t *testing.T) {
 		"first ACL, for everybody":  {cluster: open, after: everything, code: 2},
 		"on a service without ACLs": {more: `platform = "event_streams"`, after: reader, code: 1, says: "role Reader"},
 		"principal not known before": {
-			after: later("l", `"x"`) + accessOf("t", "User:${terraform_data.l.output}", ""), code: 2,
+			after: unknownUntilApply("l", `"x"`) + accessOf("t", "User:${terraform_data.l.output}", ""), code: 2,
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			fake := kafkatest.StartFake(t, test.cluster)
 			fake.CreateTopic(t, "orders", 1, nil)
-			w := on(t, plainKafka(fake))
+			w := tftest.WithProvider(t, plainKafka(fake))
 			if test.before != "" {
-				w.settle(test.before)
+				w.Converge(test.before)
 			}
-			w.head = providerBlock(fake.Bootstrap(), test.more)
-			w.write(test.after)
-			if got := w.plan(test.code); test.says != "" {
-				got.says(t, test.says)
+			w.Header = providerBlock(fake.Bootstrap(), test.more)
+			w.Write(test.after)
+			if got := w.Plan(test.code); test.says != "" {
+				got.Contains(t, test.says)
 			} else {
-				got.silent(t, "Warning")
+				got.Omits(t, "Warning")
 			}
 		})
 	}
@@ -142,8 +143,8 @@ func TestAccess_IsCheckedAtPlan(t *testing.T) {
 func TestAccess_AddsBeforeItTakesAway(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(accessOf("t", "User:a", `topics = { read = ["x1", "x2"], write = ["x1"] }`))
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(accessOf("t", "User:a", `topics = { read = ["x1", "x2"], write = ["x1"] }`))
 	changes := func() (names []string) {
 		for _, request := range fake.Received() {
 			if strings.HasSuffix(request.Name, "eateACLs") || request.Name == "DeleteACLs" {
@@ -158,13 +159,13 @@ func TestAccess_AddsBeforeItTakesAway(t *testing.T) {
 		`topics = { read = ["x*"], write = ["x1"] }`,
 		"host = \"10.0.0.1\"\n  topics = { read = [\"x*\", \"y\"] }",
 	} {
-		w.settle(accessOf("t", "User:a", body))
+		w.Converge(accessOf("t", "User:a", body))
 		if got := changes(); !slices.Equal(got, []string{"CreateACLs", "DeleteACLs"}) {
 			t.Errorf("%s: %v", body, got)
 		}
 	}
-	w.must(0, "state", "rm", accessT)
-	w.apply(0)
+	w.MustRun(tftest.Success, "state", "rm", accessT)
+	w.Apply(tftest.Success)
 	if got := changes(); len(got) > 0 {
 		t.Errorf("to take over what exists: %v", got)
 	}
@@ -175,44 +176,44 @@ func TestAccess_AddsBeforeItTakesAway(t *testing.T) {
 func TestAccess_IsReplacedWithoutOrphans(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(accessOf("t", "User:app", `topics = { read = ["old", "kept"] }`))
-	w.write(accessOf("t", "User:app", createFirst+"\n"+`topics = { read = ["kept", "new"] }`))
-	w.apply(0, "-replace="+accessT)
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(accessOf("t", "User:app", `topics = { read = ["old", "kept"] }`))
+	w.Write(accessOf("t", "User:app", createFirst+"\n"+`topics = { read = ["kept", "new"] }`))
+	w.Apply(tftest.Success, "-replace="+accessT)
 	reads(t, fake, "kept", "new")
 }
 
 // terraform query finds each principal with its host and permission, and the result imports by its identity.
 func TestAccessList_FindsWhatCanBeImported(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(accessOf("a", "User:a", `topics = { read = ["x"] }`) +
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(accessOf("a", "User:a", `topics = { read = ["x"] }`) +
 		accessOf("b", "User:CN=b|c", "host = \"10.0.0.1\"\n  permission = \"deny\"\n  cluster = [\"all\"]"))
 	got, said := listed(t, fake, "kafkastorage_access", 0, nil)
 	if !slices.Equal(got, []string{"User:CN=b|c|10.0.0.1|deny", "User:a"}) || said > 0 {
 		t.Error(got, said)
 	}
 	for address, id := range map[string]string{"kafkastorage_access.a": "User:a", "kafkastorage_access.b": got[0]} {
-		w.must(0, "state", "rm", address)
-		w.must(0, "import", "-no-color", address, id)
+		w.MustRun(tftest.Success, "state", "rm", address)
+		w.MustRun(tftest.Success, "import", "-no-color", address, id)
 	}
-	w.plan(0)
-	w.must(0, "state", "rm", "kafkastorage_access.a")
-	w.must(1, "import", "-no-color", "kafkastorage_access.a", "User:nobody").says(t, "Access to import was not found")
+	w.Plan(tftest.NoChanges)
+	w.MustRun(tftest.Success, "state", "rm", "kafkastorage_access.a")
+	w.MustRun(tftest.Failure, "import", "-no-color", "kafkastorage_access.a", "User:nobody").Contains(t, "Access to import was not found")
 }
 
 // The module of the guide works, for applications that share a topic and for one that has none.
 func TestDocs_AccessModule(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	module, _, _ := strings.Cut(blocksOf(docs("guides/access.md"), "hcl")[1], "\nremoved {")
 	_, module, _ = strings.Cut(module, "\n}\n") // the old provider is not here
-	if err := os.Mkdir(filepath.Join(w.folder, "app"), 0o700); err != nil {
+	if err := os.Mkdir(filepath.Join(w.Dir, "app"), 0o700); err != nil {
 		t.Fatal(err)
 	}
-	w.writeFiles(map[string]string{"app/main.tf": requiresProvider + module})
-	w.write(`module "app" {
+	w.WriteFiles(map[string]string{"app/main.tf": tftest.RequiredProviders + module})
+	w.Write(`module "app" {
   source   = "./app"
   for_each = { a = ["orders"], b = ["orders", "paid"], c = [] }
   name     = each.key
@@ -221,9 +222,9 @@ func TestDocs_AccessModule(t *testing.T) {
   groups   = [each.key]
 }
 `)
-	w.must(0, "get", "-no-color")
-	w.apply(0)
-	w.plan(0).silent(t, "Warning")
+	w.MustRun(tftest.Success, "get", "-no-color")
+	w.Apply(tftest.Success)
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	if got := known(kafkatest.ACLs(t.Context(), fake.Bootstrap())); len(got) != 9 {
 		t.Errorf("%d ACLs, want 3 reads, 3 prefixes and 3 groups: %v", len(got), got)
 	}
@@ -236,43 +237,43 @@ func TestDocs_ClosingAnOpenCluster(t *testing.T) {
 		Shown: map[string]string{"allow.everyone.if.no.acl.found": "true"},
 	})
 	fake.CreateTopic(t, "orders", 1, nil)
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	_, everybody, _ := strings.Cut(docs("guides/access.md"), "```terraform\n   ")
 	everybody, _, _ = strings.Cut(everybody, "```")
 	clients := accessOf("app", "User:app", `topics = { read = ["orders"] }`) +
 		accessOf("own", "User:ANONYMOUS", `cluster = ["alter"]`)
 	for _, step := range []string{everybody, everybody + clients, clients} {
-		w.write(step)
-		w.apply(0).silent(t, "Warning")
+		w.Write(step)
+		w.Apply(tftest.Success).Omits(t, "Warning")
 	}
 }
 
 // The page of the data source shows what these ACLs come to.
 func TestDocs_AccessSummary(t *testing.T) {
 	t.Parallel()
-	w := on(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
+	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
 	page := docs("data-sources/access.md")
 	denied := accessOf("intern", "User:intern", "permission = \"deny\"\n  topics = { all = [\"orders.created\"] }")
 	acls := accessOf("everybody", "User:*", `topics = { describe = ["*"] }`) +
 		accessOf("billing", "User:billing", `topics = { read = ["orders.*"] }`) + denied
-	w.settle(acls)
-	w.write(acls + blocksOf(page, "terraform")[0])
-	if got := w.outputs()["access_to_orders"]; got != strings.TrimSpace(blocksOf(page, "text")[0]) {
+	w.Converge(acls)
+	w.Write(acls + blocksOf(page, "terraform")[0])
+	if got := w.Outputs()["access_to_orders"]; got != strings.TrimSpace(blocksOf(page, "text")[0]) {
 		t.Errorf("the page does not show:\n%s", got)
 	}
-	w.settle(denied)
-	w.write(denied + blocksOf(page, "terraform")[0])
-	w.plan(2).says(t, "allow nobody anything")
+	w.Converge(denied)
+	w.Write(denied + blocksOf(page, "terraform")[0])
+	w.Plan(tftest.Changes).Contains(t, "allow nobody anything")
 }
 
 // One error is enough for a cluster without an authorizer, however many resources there are.
 func TestAccess_SaysOnceThatThereAreNoACLs(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	both := accessOf("a", "User:a", `topics = { read = ["x"] }`) + accessOf("b", "User:b", `topics = { read = ["x"] }`)
-	w.settle(both)
+	w.Converge(both)
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeACLs", Code: "SECURITY_DISABLED"})
-	w.refuse(both, "The cluster uses no ACLs", "authorizer.class.name")
-	w.refuse(both+accessOf("c", "User:c", `topics = { read = ["x"] }`), "The cluster uses no ACLs")
+	w.ExpectError(both, "The cluster uses no ACLs", "authorizer.class.name")
+	w.ExpectError(both+accessOf("c", "User:c", `topics = { read = ["x"] }`), "The cluster uses no ACLs")
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 const (
@@ -24,9 +25,9 @@ func clientQuota(label, body string) string {
 // A quota changes in place, also for whom it is, and leaves the rates of others alone.
 func TestClientQuota_ChangesInPlace(t *testing.T) {
 	t.Parallel()
-	w := on(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
+	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
 	other := clientQuota("b", "user = \"orders\"\n  consumer_byte_rate = 7000")
-	w.settle(other + clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1000\n  request_percentage = 0.1"))
+	w.Converge(other + clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1000\n  request_percentage = 0.1"))
 	for _, body := range []string{
 		"user = \"orders\"\n  producer_byte_rate = 2000\n  request_percentage = 150.125",
 		"user = \"orders\"\n  producer_byte_rate = 2000",
@@ -34,26 +35,26 @@ func TestClientQuota_ChangesInPlace(t *testing.T) {
 		"user = \"orders\"\n  client_id = \"app\"\n  producer_byte_rate = 9007199254740992",
 		"ip = \"10.0.0.1\"\n  connection_creation_rate = 5",
 	} {
-		w.write(other + clientQuota("a", body))
-		w.plan(2).says(t, "0 to add, 1 to change, 0 to destroy")
-		w.settle(other + clientQuota("a", body))
+		w.Write(other + clientQuota("a", body))
+		w.Plan(tftest.Changes).Contains(t, "0 to add, 1 to change, 0 to destroy")
+		w.Converge(other + clientQuota("a", body))
 	}
-	w.settle(other + clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1\n  "+createFirst))
-	w.apply(0, "-replace=kafkastorage_client_quota.a")
-	w.plan(0)
-	w.taint("kafkastorage_client_quota.a")
-	w.apply(0)
-	w.settle(other)
-	w.destroy(0)
+	w.Converge(other + clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1\n  "+createFirst))
+	w.Apply(tftest.Success, "-replace=kafkastorage_client_quota.a")
+	w.Plan(tftest.NoChanges)
+	w.Taint("kafkastorage_client_quota.a")
+	w.Apply(tftest.Success)
+	w.Converge(other)
+	w.Destroy(tftest.Success)
 }
 
 // What Kafka would accept in silence is an error at plan, or a warning where a rate can reach nobody.
 func TestClientQuota_Refusals(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	a := clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1000")
-	w.settle(a)
+	w.Converge(a)
 	for _, test := range []struct{ configuration, title, says string }{
 		{
 			a + clientQuota("b", "user = \"User:billing\"\n  producer_byte_rate = 1"),
@@ -67,33 +68,33 @@ func TestClientQuota_Refusals(t *testing.T) {
 		{a + clientQuota("b", "producer_byte_rate = 1"), "Client quota is incomplete", "client_id"},
 		{a + clientQuota("b", "user = \"\"\n  producer_byte_rate = 1"), "Invalid Attribute Value Length", "user"},
 	} {
-		w.refuse(test.configuration, test.title, test.says)
+		w.ExpectError(test.configuration, test.title, test.says)
 	}
-	w.write(forget("kafkastorage_client_quota.a"))
-	w.apply(0)
+	w.Write(forget("kafkastorage_client_quota.a"))
+	w.Apply(tftest.Success)
 	other := clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 2000")
-	w.refuse(other, titleQuotaExists, "1000", "adopt_existing")
-	w.write(later("l", "2000") + clientQuota("a", "user = \"orders\"\n  producer_byte_rate = terraform_data.l.output"))
-	w.apply(1).says(t, titleQuotaExists)
-	w.settle(a) // the same value is taken over
+	w.ExpectError(other, titleQuotaExists, "1000", "adopt_existing")
+	w.Write(unknownUntilApply("l", "2000") + clientQuota("a", "user = \"orders\"\n  producer_byte_rate = terraform_data.l.output"))
+	w.Apply(tftest.Failure).Contains(t, titleQuotaExists)
+	w.Converge(a) // the same value is taken over
 
 	client := clientQuota("c", "client_id = \"app\"\n  producer_byte_rate = 1000")
-	w.write(a + client + clientQuota("d", "user = \"<default>\"\n  consumer_byte_rate = 1000"))
-	w.plan(2).silent(t, "Warning")
+	w.Write(a + client + clientQuota("d", "user = \"<default>\"\n  consumer_byte_rate = 1000"))
+	w.Plan(tftest.Changes).Omits(t, "Warning")
 	both := a + client + clientQuota("d", "user = \"<default>\"\n  producer_byte_rate = 1000")
-	w.write(both)
-	w.plan(2).says(t, titleDeadQuota)
-	w.apply(0)
-	w.plan(0).silent(t, "Warning")
+	w.Write(both)
+	w.Plan(tftest.Changes).Contains(t, titleDeadQuota)
+	w.Apply(tftest.Success)
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
 
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeClientQuotas", Code: "UNSUPPORTED_VERSION"})
-	w.plan(1).says(t, "Client quotas cannot be read", "a later Kafka")
+	w.Plan(tftest.Failure).Contains(t, "Client quotas cannot be read", "a later Kafka")
 }
 
 // An import takes an entity over by the ids of kafka_quota and by our own, with all of its rates.
 func TestClientQuota_Import(t *testing.T) {
 	t.Parallel()
-	w := on(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
+	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
 	for id, entity := range map[string]string{
 		"orders|user":            `user = "orders"`,
 		"entity-default|user":    `user = "<default>"`,
@@ -106,20 +107,20 @@ func TestClientQuota_Import(t *testing.T) {
 		if entity[:2] == "ip" {
 			rates = "\n  connection_creation_rate = 1"
 		}
-		w.settle(clientQuota("a", entity+rates))
-		w.must(0, "state", "rm", "kafkastorage_client_quota.a")
-		w.must(0, "import", "-no-color", "kafkastorage_client_quota.a", id)
-		w.plan(0)
+		w.Converge(clientQuota("a", entity+rates))
+		w.MustRun(tftest.Success, "state", "rm", "kafkastorage_client_quota.a")
+		w.MustRun(tftest.Success, "import", "-no-color", "kafkastorage_client_quota.a", id)
+		w.Plan(tftest.NoChanges)
 	}
-	w.must(0, "state", "rm", "kafkastorage_client_quota.a")
-	w.must(1, "import", "-no-color", "kafkastorage_client_quota.a", "orders").says(t, "Invalid import id")
+	w.MustRun(tftest.Success, "state", "rm", "kafkastorage_client_quota.a")
+	w.MustRun(tftest.Failure, "import", "-no-color", "kafkastorage_client_quota.a", "orders").Contains(t, "Invalid import id")
 }
 
 // A list block finds all credentials and all client quotas, each with what an import of it needs.
 func TestClientQuota_Lists(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(user("a", "orders", "512", `password = "first"`) + user("b", "billing", "256", `password = "second"`) +
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(user("a", "orders", "512", `password = "first"`) + user("b", "billing", "256", `password = "second"`) +
 		clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1") +
 		clientQuota("b", "client_id = \"<default>\"\n  producer_byte_rate = 1"))
 	for kind, want := range map[string][]string{

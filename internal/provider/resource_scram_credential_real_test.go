@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // A client writes on while its password changes, and needs the new one to log in again. While names and mechanisms
@@ -18,13 +19,13 @@ func TestRealScramCredential_LocksNobodyOut(t *testing.T) {
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "t", Partitions: 1})
 	c.SetGrants(t, "orders", kafkatest.Grant{Operations: []string{"Write"}, TopicPrefix: "t"})
-	w := on(t, c.provider("", noTLS))
+	w := tftest.WithProvider(t, c.provider("", noTLS))
 	quota := clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 100000000")
-	w.settle(quota + user("a", "orders", "512", written("first", 1)))
+	w.Converge(quota + user("a", "orders", "512", written("first", 1)))
 	c.Settle(t)
 	writer := c.ClientAs(t, "orders", "first")
 	written1 := c.during(func(ctx context.Context) error { return writer.Produce(ctx, "t", "record") }, func() {
-		w.settle(quota + user("a", "orders", "512", written("second", 2)))
+		w.Converge(quota + user("a", "orders", "512", written("second", 2)))
 		c.Settle(t)
 	})
 	if err := c.ClientAs(t, "orders", "first").Produce(t.Context(), "t", "record"); err == nil {
@@ -43,13 +44,13 @@ func TestRealScramCredential_LocksNobodyOut(t *testing.T) {
 		}
 		return err
 	}, func() {
-		w.settle(clientQuota("a", "user = \"billing\"\n  producer_byte_rate = 200000000") +
+		w.Converge(clientQuota("a", "user = \"billing\"\n  producer_byte_rate = 200000000") +
 			user("a", "billing", "512", written("second", 2)))
-		w.settle(clientQuota("a", "client_id = \"billing\"\n  consumer_byte_rate = 200000000") +
+		w.Converge(clientQuota("a", "client_id = \"billing\"\n  consumer_byte_rate = 200000000") +
 			user("a", "billing", "256", written("second", 2)))
 	})
 	t.Logf("written %d times while the password changed; looked %d times", written1, looked)
-	w.destroy(0)
+	w.Destroy(tftest.Success)
 }
 
 // during does one thing again and again while another one runs, and returns how often.
@@ -79,20 +80,20 @@ func (c secureCluster) during(again func(context.Context) error, run func()) (ti
 // A missing right, and what the broker would refuse, are errors at plan.
 func TestRealScramCredential_MissingRights(t *testing.T) {
 	c := freshSecure(t)
-	w := on(t, c.as(kafkatest.UserWriter, ""))
+	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 	describes := kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}}
 	c.SetGrants(t, kafkatest.UserWriter, describes)
-	w.refuse(user("a", "orders", "512", written("first", 1)), "Kafka refuses to change the user",
+	w.ExpectError(user("a", "orders", "512", written("first", 1)), "Kafka refuses to change the user",
 		"--allow-principal User:writer --operation Alter --cluster")
 	quota := clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1000")
-	w.refuse(quota, "Kafka refuses the client quota", "--operation AlterConfigs --cluster")
+	w.ExpectError(quota, "Kafka refuses the client quota", "--operation AlterConfigs --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"Alter", "AlterConfigs"}})
-	w.refuse(clientQuota("a", "ip = \"10.0.0.0/8\"\n  connection_creation_rate = 1"), "Kafka refuses the client quota").
-		silent(t, "client library")
-	w.refuse(clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 0.5"), "Kafka refuses the client quota")
-	w.settle(quota + user("a", "orders", "512", written("first", 1)))
+	w.ExpectError(clientQuota("a", "ip = \"10.0.0.0/8\"\n  connection_creation_rate = 1"), "Kafka refuses the client quota").
+		Omits(t, "client library")
+	w.ExpectError(clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 0.5"), "Kafka refuses the client quota")
+	w.Converge(quota + user("a", "orders", "512", written("first", 1)))
 	c.SetGrants(t, kafkatest.UserWriter)
-	w.plan(1).says(t, "Users cannot be read", "Client quotas cannot be read", "--operation DescribeConfigs --cluster")
+	w.Plan(tftest.Failure).Contains(t, "Users cannot be read", "Client quotas cannot be read", "--operation DescribeConfigs --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"Alter", "AlterConfigs"}})
-	w.destroy(0)
+	w.Destroy(tftest.Success)
 }

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 const (
@@ -34,10 +35,10 @@ func init() {
 }
 
 // onWriteOnly is a workspace on a Terraform that has write-only attributes.
-func onWriteOnly(t *testing.T, head string) *workspace {
+func onWriteOnly(t *testing.T, head string) *tftest.Workspace {
 	t.Helper()
-	w := on(t, head)
-	if version := w.must(0, "version").text; regexp.MustCompile(`Terraform v1\.([89]|10)\.`).MatchString(version) {
+	w := tftest.WithProvider(t, head)
+	if version := w.MustRun(tftest.Success, "version").Text; regexp.MustCompile(`Terraform v1\.([89]|10)\.`).MatchString(version) {
 		t.Skip("password_wo needs Terraform 1.11")
 	}
 	return w
@@ -58,7 +59,7 @@ func written(password string, version int) string {
 func TestScramCredential_ChangesInPlace(t *testing.T) {
 	t.Parallel()
 	w := onWriteOnly(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
-	w.settle(user("a", "orders", "512", written("first", 1)))
+	w.Converge(user("a", "orders", "512", written("first", 1)))
 	for _, test := range []struct {
 		configuration string
 		warns         bool
@@ -69,25 +70,25 @@ func TestScramCredential_ChangesInPlace(t *testing.T) {
 		{user("a", "billing", "256", "iterations = 4096\n  password = \"third\""), false},
 		{user("a", "billing", "256", "iterations = 8192\n  password = \"third\""), false},
 	} {
-		w.write(test.configuration)
-		plan := w.plan(2)
-		plan.says(t, "0 to add, 1 to change, 0 to destroy")
-		if got := plan.count(titleSendsPassword) > 0; got != test.warns {
-			t.Errorf("warns %t:\n%s", got, plan.text)
+		w.Write(test.configuration)
+		plan := w.Plan(tftest.Changes)
+		plan.Contains(t, "0 to add, 1 to change, 0 to destroy")
+		if got := plan.Count(titleSendsPassword) > 0; got != test.warns {
+			t.Errorf("warns %t:\n%s", got, plan.Text)
 		}
-		w.settle(test.configuration)
+		w.Converge(test.configuration)
 	}
-	w.write(user("a", "billing", "256", "iterations = 8192\n  password_wo = \"third\""))
-	w.plan(2).silent(t, titleSendsPassword) // and sends none
-	w.apply(0, "-replace="+userA)
-	w.plan(0)
-	w.settle(user("a", "billing", "256", "iterations = 8192\n  password_wo = \"third\"\n  "+createFirst))
-	w.apply(0, "-replace="+userA)
-	w.plan(0)
-	w.taint(userA)
-	w.apply(0)
-	w.plan(0)
-	w.destroy(0)
+	w.Write(user("a", "billing", "256", "iterations = 8192\n  password_wo = \"third\""))
+	w.Plan(tftest.Changes).Omits(t, titleSendsPassword) // and sends none
+	w.Apply(tftest.Success, "-replace="+userA)
+	w.Plan(tftest.NoChanges)
+	w.Converge(user("a", "billing", "256", "iterations = 8192\n  password_wo = \"third\"\n  "+createFirst))
+	w.Apply(tftest.Success, "-replace="+userA)
+	w.Plan(tftest.NoChanges)
+	w.Taint(userA)
+	w.Apply(tftest.Success)
+	w.Plan(tftest.NoChanges)
+	w.Destroy(tftest.Success)
 }
 
 // What Kafka would accept in silence, or refuse only in the apply, is an error at plan, which repeats no password.
@@ -97,7 +98,7 @@ func TestScramCredential_Refusals(t *testing.T) {
 	w := onWriteOnly(t, plainKafka(fake))
 	const secret = "a-secret"
 	a, b := user("a", "orders", "256", written(secret, 1)), user("b", "orders", "512", written(secret, 1))
-	w.settle(a + b)
+	w.Converge(a + b)
 	const both = "password = \"" + secret + "\"\n  password_wo = \"" + secret + "\""
 	for _, test := range []struct{ configuration, title, says string }{
 		{
@@ -111,27 +112,27 @@ func TestScramCredential_Refusals(t *testing.T) {
 		{user("a", "orders", "256", "iterations = 8192") + b, titleNoPassword, ""},
 		{a + b + user("c", "new", "512", "iterations = 4095\n"+written(secret, 1)), "Invalid Attribute Value", "4096"},
 	} {
-		w.refuse(test.configuration, test.title, test.says).silent(t, secret)
+		w.ExpectError(test.configuration, test.title, test.says).Omits(t, secret)
 	}
-	w.write(a + user("renamed", "orders", "512", written(secret, 1)))
-	w.plan(1).says(t, titleTwoResources, "moved {")
-	w.write(forget("kafkastorage_scram_credential.b") + a)
-	w.apply(0)
-	w.refuse(a+b, titleUserExists, `id = "orders|SCRAM-SHA-512"`, "adopt_existing")
-	w.must(1, "import", "-no-color", "kafkastorage_scram_credential.b", "orders|SCRAM-SHA-512|other").
-		silent(t, `"other"`)
-	w.must(0, "import", "-no-color", "kafkastorage_scram_credential.b", "orders|SCRAM-SHA-512")
-	w.plan(2).says(t, titleSendsPassword, "0 to add, 1 to change")
-	w.write(a + user("b", "orders", "512", ""))
-	w.plan(0)
-	w.write(forget("kafkastorage_scram_credential.b") + a)
-	w.apply(0)
-	w.head = providerBlock(fake.Bootstrap(), "adopt_existing = true")
-	w.write(a + b)
-	w.plan(2).says(t, titleSendsPassword, "1 to add")
-	w.apply(0)
-	w.head = providerBlock(fake.Bootstrap(), "platform = \"msk\"\n  advice = false")
-	w.refuse(a+b+user("c", "new", "512", written(secret, 1)), titleElsewhere, "AWS Secrets Manager")
+	w.Write(a + user("renamed", "orders", "512", written(secret, 1)))
+	w.Plan(tftest.Failure).Contains(t, titleTwoResources, "moved {")
+	w.Write(forget("kafkastorage_scram_credential.b") + a)
+	w.Apply(tftest.Success)
+	w.ExpectError(a+b, titleUserExists, `id = "orders|SCRAM-SHA-512"`, "adopt_existing")
+	w.MustRun(tftest.Failure, "import", "-no-color", "kafkastorage_scram_credential.b", "orders|SCRAM-SHA-512|other").
+		Omits(t, `"other"`)
+	w.MustRun(tftest.Success, "import", "-no-color", "kafkastorage_scram_credential.b", "orders|SCRAM-SHA-512")
+	w.Plan(tftest.Changes).Contains(t, titleSendsPassword, "0 to add, 1 to change")
+	w.Write(a + user("b", "orders", "512", ""))
+	w.Plan(tftest.NoChanges)
+	w.Write(forget("kafkastorage_scram_credential.b") + a)
+	w.Apply(tftest.Success)
+	w.Header = providerBlock(fake.Bootstrap(), "adopt_existing = true")
+	w.Write(a + b)
+	w.Plan(tftest.Changes).Contains(t, titleSendsPassword, "1 to add")
+	w.Apply(tftest.Success)
+	w.Header = providerBlock(fake.Bootstrap(), "platform = \"msk\"\n  advice = false")
+	w.ExpectError(a+b+user("c", "new", "512", written(secret, 1)), titleElsewhere, "AWS Secrets Manager")
 }
 
 // Nobody's password is replaced in silence, also where the plan does not know the name.
@@ -139,12 +140,12 @@ func TestScramCredential_OfSomebodyElse(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	const name, password = `corp\"$${x}`, `password = "a-secret"`
-	on(t, plainKafka(fake)).settle(user("a", name, "512", password))
-	w := on(t, plainKafka(fake))
-	w.refuse(user("a", name, "512", password), titleUserExists, `id = "corp\\\"$${x}|SCRAM-SHA-512"`)
-	w.settle(user("a", "own", "512", password))
-	w.write(later("l", fmt.Sprintf("%q", name)) + user("a", "${terraform_data.l.output}", "512", password))
-	w.apply(1).says(t, "User is not known until apply", titleUserExists)
+	tftest.WithProvider(t, plainKafka(fake)).Converge(user("a", name, "512", password))
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.ExpectError(user("a", name, "512", password), titleUserExists, `id = "corp\\\"$${x}|SCRAM-SHA-512"`)
+	w.Converge(user("a", "own", "512", password))
+	w.Write(unknownUntilApply("l", fmt.Sprintf("%q", name)) + user("a", "${terraform_data.l.output}", "512", password))
+	w.Apply(tftest.Failure).Contains(t, "User is not known until apply", titleUserExists)
 }
 
 // A password that Terraform does not store is in no file, plan or log; one that it stores is in no log.
@@ -152,7 +153,7 @@ func TestScramCredential_KeepsPasswordsSecret(t *testing.T) {
 	t.Parallel()
 	const secret = "a-secret"
 	w := onWriteOnly(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
-	w.env["TF_LOG"], w.env["TF_LOG_PATH"] = "TRACE", filepath.Join(w.folder, "log")
+	w.Env["TF_LOG"], w.Env["TF_LOG_PATH"] = "TRACE", filepath.Join(w.Dir, "log")
 	for _, way := range []struct {
 		variable, body string
 		stored         bool
@@ -160,16 +161,16 @@ func TestScramCredential_KeepsPasswordsSecret(t *testing.T) {
 		{"ephemeral", "password_wo = var.secret\n  password_wo_version = 1", false},
 		{"sensitive", "password = var.secret", true},
 	} {
-		w.env["TF_VAR_secret"] = secret
+		w.Env["TF_VAR_secret"] = secret
 		variable := "variable \"secret\" {\n  type = string\n  " + way.variable + " = true\n}\n"
-		w.write(variable + user("a", "orders", "512", way.body))
-		said := w.must(2, "plan", "-no-color", "-detailed-exitcode", "-out=plan.tfplan").text
-		shown := w.must(0, "show", "-json", "plan.tfplan").text
-		said += w.must(0, "apply", "-no-color", "plan.tfplan").text
-		if strings.Contains(said+readText(w.env["TF_LOG_PATH"]), secret) {
+		w.Write(variable + user("a", "orders", "512", way.body))
+		said := w.MustRun(tftest.Changes, "plan", "-no-color", "-detailed-exitcode", "-out=plan.tfplan").Text
+		shown := w.MustRun(tftest.Success, "show", "-json", "plan.tfplan").Text
+		said += w.MustRun(tftest.Success, "apply", "-no-color", "plan.tfplan").Text
+		if strings.Contains(said+readText(w.Env["TF_LOG_PATH"]), secret) {
 			t.Errorf("%s: the password is in the output or the log", way.variable)
 		}
-		if strings.Contains(shown, secret) != way.stored || w.stores(secret) != way.stored {
+		if strings.Contains(shown, secret) != way.stored || stores(w, secret) != way.stored {
 			t.Errorf("%s: the password is in a file: %t", way.variable, !way.stored)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // Records of 100 kB come ten to a segment of 1 MiB, so that of 45 four segments are closed and five
@@ -50,48 +51,48 @@ func (c realCluster) intact() {
 // nothing. Settings change hands with the data intact, and what only the tier has goes with consent.
 func TestRealTiered_DataStaysUntilSomebodyConsents(t *testing.T) {
 	c := freshReal(t, realTiered)
-	w := on(t, plainKafka(c))
+	w := tftest.WithProvider(t, plainKafka(c))
 	own := configured(smallSegments)
-	w.settle(own + tiered(reference, smallLocal))
+	w.Converge(own + tiered(reference, smallLocal))
 	c.Produce(t, "t", filledRecords, filledBytes)
 	c.moved()
 
 	inConfig := configured(smallSegments + `, "remote.storage.enable" = true, "local.retention.bytes" = 1048576`)
-	w.refuse(inConfig+tiered(reference, smallLocal), titleTwoOwners)
-	w.settle(inConfig + forget(tieredT))
-	w.settle(own + tiered(reference, smallLocal))
+	w.ExpectError(inConfig+tiered(reference, smallLocal), titleTwoOwners)
+	w.Converge(inConfig + forget(tieredT))
+	w.Converge(own + tiered(reference, smallLocal))
 	c.intact()
 
-	w.refuse(own+tiered(reference, "enabled = false"), titleConsent)
-	w.refuse(own, titleConsent)
-	w.write(own + tiered(reference, smallLocal))
-	w.destroy(1).says(t, titleConsent)
+	w.ExpectError(own+tiered(reference, "enabled = false"), titleConsent)
+	w.ExpectError(own, titleConsent)
+	w.Write(own + tiered(reference, smallLocal))
+	w.Destroy(tftest.Failure).Contains(t, titleConsent)
 	c.intact()
 
-	w.write(own + tiered(reference, "enabled = false"+consents))
-	w.apply(0).says(t, "Warning: "+titleDeletes)
+	w.Write(own + tiered(reference, "enabled = false"+consents))
+	w.Apply(tftest.Success).Contains(t, "Warning: "+titleDeletes)
 	c.AwaitSegments(t, "t", 0, 0)
 	c.AwaitOffsets(t, "t", 0, func(o kafkatest.Offsets) bool { return o.Earliest == filledLocal })
-	w.plan(0)
-	w.destroy(0)
+	w.Plan(tftest.NoChanges)
+	w.Destroy(tftest.Success)
 }
 
 // Two resources mean two requests, the topic's first, and Kafka judges each alone. Raising both
 // limits works in that order and so in one plan; lowering both cannot, and is refused.
 func TestRealTiered_BothLimitsChangeInOnePlan(t *testing.T) {
 	c := freshReal(t, realTiered)
-	w := on(t, plainKafka(c))
+	w := tftest.WithProvider(t, plainKafka(c))
 	limits := func(total, local int) string {
 		return configured(fmt.Sprintf(`"segment.bytes" = 1048576, "retention.bytes" = %d`, total<<20)) +
 			tiered(reference, fmt.Sprintf("local_retention_bytes = %d", local<<20))
 	}
-	w.settle(limits(20, 5))
-	w.settle(limits(60, 40)) // 40 is above the total that was
-	w.refuse(limits(20, 5), titleLocalLonger)
-	w.settle(limits(60, 5))
-	w.write(limits(20, 5))
-	w.apply(0, "-refresh=false") // what the tiered resource has changed since is no change of the topic
-	w.plan(0)
+	w.Converge(limits(20, 5))
+	w.Converge(limits(60, 40)) // 40 is above the total that was
+	w.ExpectError(limits(20, 5), titleLocalLonger)
+	w.Converge(limits(60, 5))
+	w.Write(limits(20, 5))
+	w.Apply(tftest.Success, "-refresh=false") // what the tiered resource has changed since is no change of the topic
+	w.Plan(tftest.NoChanges)
 }
 
 // tieredRules are settings of new topics that some releases take and others refuse.
@@ -146,9 +147,9 @@ func TestRealTiered_RulesAreThoseOfEachRelease(t *testing.T) {
 				}
 			}
 			head := providerBlock(c.Bootstrap(), "plan_validation = \"offline\"\n  advice = false")
-			w := newWorkspace(t, head+configuration)
+			w := tftest.NewWorkspace(t, head+configuration)
 			var got []string
-			for _, refused := range refusedTopic.FindAllStringSubmatch(w.plan(1).flat(), -1) {
+			for _, refused := range refusedTopic.FindAllStringSubmatch(w.Plan(tftest.Failure).Flat(), -1) {
 				got = append(got, refused[1])
 			}
 			slices.Sort(got)

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 const (
@@ -28,30 +29,30 @@ func TestTieredStorage_Lifecycle(t *testing.T) {
 	fake := kafkatest.StartFake(t, tieredFake())
 	own := map[string]string{"retention.bytes": "107374182400"}
 	fake.CreateTopic(t, "orders", 2, own)
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	for _, step := range []struct{ body, enabled, key, value string }{
 		{"local_retention_ms = 86400000", "true", "local.retention.ms", "86400000"},
 		{"copy_disabled = true", "true", "remote.log.copy.disable", "true"},
 		{"enabled = false" + consents, "false", "remote.log.delete.on.disable", "true"},
 		{"local_retention_bytes = 4294967296" + consents, "true", "local.retention.bytes", "4294967296"},
 	} {
-		w.settle(tiered(`"orders"`, step.body))
+		w.Converge(tiered(`"orders"`, step.body))
 		want := map[string]string{"remote.storage.enable": step.enabled, step.key: step.value}
 		maps.Copy(want, own)
 		sets(t, fake, "orders", want)
 	}
 	// 2 partitions × 3 replicas × 5473566720 bytes, and one remote copy of 2 × (100 GiB + 1 GiB).
-	w.holds(tieredT, map[string]string{
+	w.ExpectState(tieredT, map[string]string{
 		"id": `"orders"`, "enabled": "true", "local_retention_ms": "null",
 		"reserved_bytes": "32841400320", "remote_reserved_bytes": "216895848448",
 	})
 
 	// What somebody has put there by hand goes; the copy lag has no attribute, and stays.
 	alter(t, fake, "orders", map[string]string{"local.retention.ms": "-2", "remote.copy.lag.ms": "1000"})
-	w.plan(2).says(t, "local_retention_ms = -2 -> null")
-	w.apply(0)
-	w.write("")
-	w.apply(0).says(t, "1 destroyed")
+	w.Plan(tftest.Changes).Contains(t, "local_retention_ms = -2 -> null")
+	w.Apply(tftest.Success)
+	w.Write("")
+	w.Apply(tftest.Success).Contains(t, "1 destroyed")
 	sets(t, fake, "orders", map[string]string{
 		"retention.bytes": "107374182400", "remote.storage.enable": "false",
 		"remote.log.delete.on.disable": "true", "remote.copy.lag.ms": "1000",
@@ -62,7 +63,7 @@ func TestTieredStorage_Lifecycle(t *testing.T) {
 func TestTieredStorage_RulesHoldForBothWaysAtPlan(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	for _, c := range []struct{ title, total, setting, attribute string }{
 		{titleLocalLonger, `"retention.bytes" = 512`, `"local.retention.bytes" = 1024`, "local_retention_bytes = 1024"},
 		// The total is inherited.
@@ -70,12 +71,12 @@ func TestTieredStorage_RulesHoldForBothWaysAtPlan(t *testing.T) {
 		{titleLocalLonger, `"retention.bytes" = 100`, `"local.retention.bytes" = -1`, "local_retention_bytes = -1"},
 		{titleCompacted, `"cleanup.policy" = "compact"`, `"local.retention.ms" = -2`, "local_retention_ms = -2"},
 	} {
-		w.refuse(configured(c.total+", "+c.setting+", "+tieredOn), c.title)
-		w.refuse(configured(c.total)+tiered(reference, c.attribute), c.title)
+		w.ExpectError(configured(c.total+", "+c.setting+", "+tieredOn), c.title)
+		w.ExpectError(configured(c.total)+tiered(reference, c.attribute), c.title)
 	}
-	w.refuse(tiered(`"bad/name"`, ""), titleName)
-	w.write(tiered(`"absent"`, ""))
-	w.apply(1).says(t, "Error: "+titleNoTopic, "topic = kafkastorage_topic.NAME.name")
+	w.ExpectError(tiered(`"bad/name"`, ""), titleName)
+	w.Write(tiered(`"absent"`, ""))
+	w.Apply(tftest.Failure).Contains(t, "Error: "+titleNoTopic, "topic = kafkastorage_topic.NAME.name")
 }
 
 // One setting has one owner. The config hands over to the tiered resource in one plan without a
@@ -83,22 +84,22 @@ func TestTieredStorage_RulesHoldForBothWaysAtPlan(t *testing.T) {
 func TestTieredStorage_OwnersHandOver(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	byConfig := configured(
 		`"retention.ms" = "604800000", "remote.storage.enable" = "true", "local.retention.ms" = "86400000"`,
 	)
 	byResource := tiered(reference, "local_retention_ms = 86400000")
-	w.settle(byConfig)
+	w.Converge(byConfig)
 	held := fake.Overrides("t")
-	w.refuse(byConfig+byResource, titleTwoOwners)
+	w.ExpectError(byConfig+byResource, titleTwoOwners)
 	fake.ForgetRequests()
-	w.settle(configured(`"retention.ms" = "604800000"`) + byResource)
+	w.Converge(configured(`"retention.ms" = "604800000"`) + byResource)
 	if n := fake.Requests()["IncrementalAlterConfigs"]; n != 0 {
 		t.Errorf("the hand-over sent %d changes", n)
 	}
-	w.write(byConfig)
-	w.plan(1)
-	w.settle(byConfig + forget(tieredT))
+	w.Write(byConfig)
+	w.Plan(tftest.Failure)
+	w.Converge(byConfig + forget(tieredT))
 	sets(t, fake, "t", held)
 }
 
@@ -108,30 +109,30 @@ func TestTieredStorage_OwnersHandOver(t *testing.T) {
 func TestTieredStorage_SwitchingOffNeedsConsent(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
-	w := on(t, plainKafka(fake))
-	w.settle(configured(tieredOn))
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(configured(tieredOn))
 	off := `config = { "remote.storage.enable" = false }`
-	w.refuse(topic("t", 1, off), titleConsent, "delete_remote_data_on_disable = true")
-	w.write(topic("t", 1, off+consents))
-	w.apply(0).silent(t, titleDeletes) // it is empty
+	w.ExpectError(topic("t", 1, off), titleConsent, "delete_remote_data_on_disable = true")
+	w.Write(topic("t", 1, off+consents))
+	w.Apply(tftest.Success).Omits(t, titleDeletes) // it is empty
 	sets(t, fake, "t", map[string]string{"remote.storage.enable": "false", "remote.log.delete.on.disable": "true"})
-	w.plan(0)
-	w.destroy(0)
+	w.Plan(tftest.NoChanges)
+	w.Destroy(tftest.Success)
 
 	own := topic("t", 1, "")
-	w.settle(own + tiered(reference, ""))
-	w.refuse(own+tiered(reference, "enabled = false"), titleConsent)
-	w.refuse(own, titleConsent)
-	w.write(own + tiered(reference, ""))
-	w.taint(tieredT)
-	w.apply(1).says(t, titleConsent)
-	w.must(0, "untaint", "-no-color", tieredT)
-	w.destroy(1).says(t, titleConsent)
-	w.write(own + tiered(reference, consents))
-	w.destroy(1).says(t, titleConsent)
+	w.Converge(own + tiered(reference, ""))
+	w.ExpectError(own+tiered(reference, "enabled = false"), titleConsent)
+	w.ExpectError(own, titleConsent)
+	w.Write(own + tiered(reference, ""))
+	w.Taint(tieredT)
+	w.Apply(tftest.Failure).Contains(t, titleConsent)
+	w.MustRun(tftest.Success, "untaint", "-no-color", tieredT)
+	w.Destroy(tftest.Failure).Contains(t, titleConsent)
+	w.Write(own + tiered(reference, consents))
+	w.Destroy(tftest.Failure).Contains(t, titleConsent)
 	sets(t, fake, "t", map[string]string{"remote.storage.enable": "true"})
-	w.apply(0)
-	w.destroy(0)
+	w.Apply(tftest.Success)
+	w.Destroy(tftest.Success)
 	if fake.Has("t") {
 		t.Error("the topic is still there")
 	}
@@ -142,12 +143,12 @@ func TestTieredStorage_SwitchingOffNeedsConsent(t *testing.T) {
 func TestTieredStorage_ComesBackWithAReplacedTopic(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
-	w := on(t, plainKafka(fake))
-	w.settle(topic("t", 1, "") + tiered(reference, "local_retention_ms = 1000000"))
-	w.taint(topicT)
-	w.apply(0)
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(topic("t", 1, "") + tiered(reference, "local_retention_ms = 1000000"))
+	w.Taint(topicT)
+	w.Apply(tftest.Success)
 	sets(t, fake, "t", map[string]string{"remote.storage.enable": "true", "local.retention.ms": "1000000"})
-	w.plan(0)
+	w.Plan(tftest.NoChanges)
 }
 
 // A tiered topic is charged for its local tier, whichever resource makes it tiered. Untiered,
@@ -156,59 +157,59 @@ func TestTieredStorage_ComesBackWithAReplacedTopic(t *testing.T) {
 func TestTieredStorage_ChargesTheLocalTier(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
-	w := on(t, withQuota(fake, "kafka", 20000000000, "limit_percent = 100"))
+	w := tftest.WithProvider(t, withQuota(fake, "kafka", 20000000000, "limit_percent = 100"))
 	const total = `"segment.bytes" = 1073741824, "retention.bytes" = 107374182400`
 	apart := func(local string) string {
 		return configured(total) + tiered(reference, "local_retention_bytes = "+local)
 	}
-	w.refuse(apart("4294967296"), titleLimit, "needs 308.9 GiB") // the topic comes first, and untiered
-	w.write(configured(total + `, "local.retention.bytes" = 4294967296, ` + tieredOn))
-	w.apply(0)
-	w.holds(topicT, map[string]string{"reserved_bytes": "16420700160"})
-	w.write(apart("4294967296"))
-	w.apply(0)
-	w.plan(0)
+	w.ExpectError(apart("4294967296"), titleLimit, "needs 308.9 GiB") // the topic comes first, and untiered
+	w.Write(configured(total + `, "local.retention.bytes" = 4294967296, ` + tieredOn))
+	w.Apply(tftest.Success)
+	w.ExpectState(topicT, map[string]string{"reserved_bytes": "16420700160"})
+	w.Write(apart("4294967296"))
+	w.Apply(tftest.Success)
+	w.Plan(tftest.NoChanges)
 
 	// More local is growth, and refused with the value that fits; so is giving the tiers up.
-	refused := w.refuse(apart("8589934592"), titleLimit)
-	offered := regexp.MustCompile(`"local.retention.bytes" = "(\d+)"`).FindAllStringSubmatch(refused.flat(), -1)
-	w.write(apart(offered[0][1]))
-	w.plan(2)
-	w.refuse(configured(total)+tiered(reference, "enabled = false"+consents), titleLimit)
+	refused := w.ExpectError(apart("8589934592"), titleLimit)
+	offered := regexp.MustCompile(`"local.retention.bytes" = "(\d+)"`).FindAllStringSubmatch(refused.Flat(), -1)
+	w.Write(apart(offered[0][1]))
+	w.Plan(tftest.Changes)
+	w.ExpectError(configured(total)+tiered(reference, "enabled = false"+consents), titleLimit)
 }
 
 // Each platform and each version has rules of its own, at plan: services without tiers, the
 // one-way switch of Amazon MSK, and Kafka before 3.9, which would leave the remote data behind.
 func TestTieredStorage_RulesOfPlatformsAndVersions(t *testing.T) {
 	t.Parallel()
-	start := func(platform, version string) (*kafkatest.Fake, *workspace) {
+	start := func(platform, version string) (*kafkatest.Fake, *tftest.Workspace) {
 		options := tieredFake()
 		options.Version = version
 		fake := kafkatest.StartFake(t, options)
 		fake.CreateTopic(t, "t", 1, map[string]string{"retention.ms": "604800000", "segment.bytes": "134217728"})
-		return fake, on(t, providerBlock(fake.Bootstrap(), fmt.Sprintf("platform = %q\n  advice = false", platform)))
+		return fake, tftest.WithProvider(t, providerBlock(fake.Bootstrap(), fmt.Sprintf("platform = %q\n  advice = false", platform)))
 	}
 	_, w := start("event_streams", "")
-	w.refuse(tiered(`"t"`, ""), titleNoTiers)
+	w.ExpectError(tiered(`"t"`, ""), titleNoTiers)
 
 	fake, w := start("msk", "")
-	w.write(tiered(`"t"`, "local_retention_ms = 604800000"))
-	w.plan(2).says(t, "Warning: Local retention must be shorter than the total")
-	w.settle(tiered(`"t"`, "local_retention_ms = 604799999"))
-	w.refuse(tiered(`"t"`, "enabled = false"), titleConsent)
-	w.write(tiered(`"t"`, "enabled = false"+consents))
-	w.apply(0)
+	w.Write(tiered(`"t"`, "local_retention_ms = 604800000"))
+	w.Plan(tftest.Changes).Contains(t, "Warning: Local retention must be shorter than the total")
+	w.Converge(tiered(`"t"`, "local_retention_ms = 604799999"))
+	w.ExpectError(tiered(`"t"`, "enabled = false"), titleConsent)
+	w.Write(tiered(`"t"`, "enabled = false"+consents))
+	w.Apply(tftest.Success)
 	if got := fake.Overrides("t")["remote.log.msk.disable.policy"]; got != "Delete" {
 		t.Errorf("remote.log.msk.disable.policy = %q", got)
 	}
-	w.write(tiered(`"t"`, ""))
-	w.plan(2).says(t, "Warning: "+titleStaysOff)
+	w.Write(tiered(`"t"`, ""))
+	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleStaysOff)
 
 	fake, w = start("kafka", "3.8")
-	w.settle(tiered(`"t"`, consents))
-	w.refuse(tiered(`"t"`, "enabled = false"+consents), titleNoSwitchOff)
-	w.refuse("", titleNoSwitchOff)
-	w.refuse(tiered(`"t"`, "copy_disabled = true"), titleTooNew)
+	w.Converge(tiered(`"t"`, consents))
+	w.ExpectError(tiered(`"t"`, "enabled = false"+consents), titleNoSwitchOff)
+	w.ExpectError("", titleNoSwitchOff)
+	w.ExpectError(tiered(`"t"`, "copy_disabled = true"), titleTooNew)
 	if got := fake.Overrides("t")["remote.storage.enable"]; got != "true" {
 		t.Errorf("a refused plan has changed the topic: %q", got)
 	}
@@ -225,9 +226,9 @@ func TestTieredStorage_AdviceFromPublicReports(t *testing.T) {
 		options := tieredFake()
 		options.Version = c.version
 		fake := kafkatest.StartFake(t, options)
-		w := newWorkspace(t, providerBlock(fake.Bootstrap(), "")+configured(c.settings+",\n "+tieredOn))
-		if got := w.plan(2); !strings.Contains(got.flat(), c.title) {
-			t.Errorf("no %q: %s", c.title, got.text)
+		w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+configured(c.settings+",\n "+tieredOn))
+		if got := w.Plan(tftest.Changes); !strings.Contains(got.Flat(), c.title) {
+			t.Errorf("no %q: %s", c.title, got.Text)
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // Values that mean the same are no change, however they are written; the state keeps what the
@@ -16,13 +17,13 @@ import (
 func TestTopicConfigEqualByMeaning(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(configured(`"min.cleanable.dirty.ratio" = "0.50", "retention.ms" = 604800000,
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(configured(`"min.cleanable.dirty.ratio" = "0.50", "retention.ms" = 604800000,
 		"segment.bytes" = 4294967296 / 4, "cleanup.policy" = "delete, compact"`))
-	w.write(configured(`"min.cleanable.dirty.ratio" = ".5", "retention.ms" = " 604800000 ",
+	w.Write(configured(`"min.cleanable.dirty.ratio" = ".5", "retention.ms" = " 604800000 ",
 		"segment.bytes" = "01073741824", "cleanup.policy" = "compact,compact,delete", "flush.ms" = null`))
-	w.plan(0)
-	w.settle(configured(`"min.cleanable.dirty.ratio" = 0.5, "retention.ms" = 604800001,
+	w.Plan(tftest.NoChanges)
+	w.Converge(configured(`"min.cleanable.dirty.ratio" = 0.5, "retention.ms" = 604800001,
 		"segment.bytes" = "1073741824", "cleanup.policy" = "compact,delete"`))
 	sets(t, fake, "t", map[string]string{
 		"min.cleanable.dirty.ratio": "0.50", "retention.ms": "604800001",
@@ -34,18 +35,18 @@ func TestTopicConfigEqualByMeaning(t *testing.T) {
 func TestTopicReadKeepsSpelling(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(configured(`"min.cleanable.dirty.ratio" = "0.50", "retention.ms" = "1000", "flush.ms" = null`))
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(configured(`"min.cleanable.dirty.ratio" = "0.50", "retention.ms" = "1000", "flush.ms" = null`))
 	alter(t, fake, "t", map[string]string{
 		"min.cleanable.dirty.ratio": "0.5", "retention.ms": "2000", "max.message.bytes": "2097164",
 	})
-	drifted := w.plan(2)
-	drifted.says(t, "1 to change, 0 to destroy", `~ "retention.ms" = "2000" -> "1000"`,
+	drifted := w.Plan(tftest.Changes)
+	drifted.Contains(t, "1 to change, 0 to destroy", `~ "retention.ms" = "2000" -> "1000"`,
 		`- "max.message.bytes" = "2097164"`)
-	drifted.silent(t, "dirty.ratio")
-	w.apply(0)
+	drifted.Omits(t, "dirty.ratio")
+	w.Apply(tftest.Success)
 	sets(t, fake, "t", map[string]string{"min.cleanable.dirty.ratio": "0.5", "retention.ms": "1000"})
-	w.holds(topicT, map[string]string{
+	w.ExpectState(topicT, map[string]string{
 		"config": `{"flush.ms":null,"min.cleanable.dirty.ratio":"0.50","retention.ms":"1000"}`,
 	})
 }
@@ -54,7 +55,7 @@ func TestTopicReadKeepsSpelling(t *testing.T) {
 func TestTopic_WhatKafkaDoesNotKnowIsRefusedOffline(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	settings := []string{
 		`"cleanup.policy" = "Compact"`, `"cleanup.policy" = "compact,"`, `"compression.type" = "none"`,
 		`"preallocate" = "yes"`, `"retention.ms" = "7d"`, `"retention.ms" = -2`, `"min.cleanable.dirty.ratio" = 50`,
@@ -68,10 +69,10 @@ func TestTopic_WhatKafkaDoesNotKnowIsRefusedOffline(t *testing.T) {
 	for i, name := range names {
 		bad.WriteString(topicAt(fmt.Sprintf("n%d", i), name, 1, ""))
 	}
-	w.write(bad.String())
-	got := w.must(1, "validate", "-no-color")
-	if got.count("Error: "+titleSetting) != len(settings) || got.count("Error: "+titleName) != len(names) {
-		t.Errorf("want %d settings and %d names refused:\n%s", len(settings), len(names), got.text)
+	w.Write(bad.String())
+	got := w.MustRun(tftest.Failure, "validate", "-no-color")
+	if got.Count("Error: "+titleSetting) != len(settings) || got.Count("Error: "+titleName) != len(names) {
+		t.Errorf("want %d settings and %d names refused:\n%s", len(settings), len(names), got.Text)
 	}
 	if requests := fake.Requests(); len(requests) != 0 {
 		t.Errorf("the cluster was asked: %v", requests)
@@ -95,18 +96,18 @@ func TestTopicKeys_AreHeldAgainstTheClustersOwnList(t *testing.T) {
 	fake := declaring(t, map[string]kafkatest.FakeSetting{
 		"vendor.tiers": {Type: "INT", Default: "1"}, "vendor.schema": {Type: "BOOLEAN"},
 	})
-	w := on(t, plainKafka(fake))
-	w.refuse(configured(`"retention.byte" = 1048576`), titleUnknownSetting, `Did you mean "retention.bytes"?`)
-	w.refuse(configured(`"log.retention.hours" = 168`), titleUnknownSetting, `"retention.ms" = "604800000"`)
-	w.settle(configured(`"vendor.tiers" = 2, "vendor.schema" = "TRUE"`))
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.ExpectError(configured(`"retention.byte" = 1048576`), titleUnknownSetting, `Did you mean "retention.bytes"?`)
+	w.ExpectError(configured(`"log.retention.hours" = 168`), titleUnknownSetting, `"retention.ms" = "604800000"`)
+	w.Converge(configured(`"vendor.tiers" = 2, "vendor.schema" = "TRUE"`))
 	alter(t, fake, "t", map[string]string{"vendor.tiers": "02", "vendor.schema": "true"})
-	w.plan(0)
+	w.Plan(tftest.NoChanges)
 
 	forgetful := declaring(t, map[string]kafkatest.FakeSetting{"vendor.other": {}})
 	forgetful.CreateTopic(t, "t", 1, fake.Overrides("t"))
-	w.head = plainKafka(forgetful)
-	w.write(configured(`"vendor.tiers" = 2, "vendor.schema" = "TRUE", "retention.ms" = 604800001`))
-	w.plan(2)
+	w.Header = plainKafka(forgetful)
+	w.Write(configured(`"vendor.tiers" = 2, "vendor.schema" = "TRUE", "retention.ms" = 604800001`))
+	w.Plan(tftest.Changes)
 }
 
 // An entry that the broker shows no value of is never stored as empty text and is no drift. It
@@ -116,18 +117,18 @@ func TestTopicSensitive_KeepsWhatWasSentAndNeverDrifts(t *testing.T) {
 	fake := declaring(t, map[string]kafkatest.FakeSetting{
 		"vendor.secret": {Type: "PASSWORD", Sensitive: true}, "vendor.token": {Type: "PASSWORD", Sensitive: true},
 	})
-	w := on(t, plainKafka(fake))
-	w.settle(configured(`"vendor.secret" = "s3", "retention.ms" = 1000`))
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(configured(`"vendor.secret" = "s3", "retention.ms" = 1000`))
 	// nobody can see these
 	alter(t, fake, "t", map[string]string{"vendor.token": "somebody else's", "vendor.secret": "changed by hand"})
-	w.plan(0)
-	w.holds(topicT, map[string]string{"config": `{"retention.ms":"1000","vendor.secret":"s3"}`})
-	w.settle(configured(`"vendor.secret" = "s3", "retention.ms" = 2000`))
+	w.Plan(tftest.NoChanges)
+	w.ExpectState(topicT, map[string]string{"config": `{"retention.ms":"1000","vendor.secret":"s3"}`})
+	w.Converge(configured(`"vendor.secret" = "s3", "retention.ms" = 2000`))
 	want := map[string]string{
 		"vendor.secret": "changed by hand", "vendor.token": "somebody else's", "retention.ms": "2000",
 	}
 	sets(t, fake, "t", want)
-	w.settle(configured(`"vendor.secret" = "s4", "retention.ms" = 2000`))
+	w.Converge(configured(`"vendor.secret" = "s4", "retention.ms" = 2000`))
 	want["vendor.secret"] = "s4"
 	sets(t, fake, "t", want)
 }
@@ -165,29 +166,29 @@ resource "kafkastorage_topic" "name" {
 func TestTopicUnknownInputsAreJudgedInApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, eventStreams(fake, 22313697280, ""))
-	w.write(unknownTopics)
-	planned := w.plan(2)
-	planned.says(t, "+ reserved_bytes = (known after apply)", "Warning: "+titleNotJudged)
-	planned.silent(t, "Error")
-	w.settle(unknownTopics)
-	w.holds("kafkastorage_topic.map", map[string]string{"reserved_bytes": "5020581888"})
+	w := tftest.WithProvider(t, eventStreams(fake, 22313697280, ""))
+	w.Write(unknownTopics)
+	planned := w.Plan(tftest.Changes)
+	planned.Contains(t, "+ reserved_bytes = (known after apply)", "Warning: "+titleNotJudged)
+	planned.Omits(t, "Error")
+	w.Converge(unknownTopics)
+	w.ExpectState("kafkastorage_topic.map", map[string]string{"reserved_bytes": "5020581888"})
 
 	fake = kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w = on(t, eventStreams(fake, 22313697279, ""))
-	w.write(unknownTopics)
-	w.plan(2)
-	refused := w.apply(1)
-	refused.says(t, "Error: "+titleLimit, "5020581887 bytes are left")
-	refused.silent(t, "inconsistent")
+	w = tftest.WithProvider(t, eventStreams(fake, 22313697279, ""))
+	w.Write(unknownTopics)
+	w.Plan(tftest.Changes)
+	refused := w.Apply(tftest.Failure)
+	refused.Contains(t, "Error: "+titleLimit, "5020581887 bytes are left")
+	refused.Omits(t, "inconsistent")
 	if fake.Has("partitions") && fake.Has("setting") && fake.Has("map") && fake.Has("name-3") {
 		t.Error("the topic was created before the check")
 	}
 	fake = kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w = on(t, plainKafka(fake))
-	w.write(later("word", `"ZSTD"`) + configured(`"compression.type" = terraform_data.word.output`))
-	w.plan(2)
-	w.apply(1).says(t, titleSetting)
+	w = tftest.WithProvider(t, plainKafka(fake))
+	w.Write(unknownUntilApply("word", `"ZSTD"`) + configured(`"compression.type" = terraform_data.word.output`))
+	w.Plan(tftest.Changes)
+	w.Apply(tftest.Failure).Contains(t, titleSetting)
 	if fake.Has("t") {
 		t.Error("the topic was created before the check")
 	}
@@ -197,13 +198,13 @@ func TestTopicUnknownInputsAreJudgedInApply(t *testing.T) {
 func TestTopicConfig_SpellingBesideAnotherChange(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	const other = `"cleanup.policy" = "compact,delete"`
-	w.settle(configured(`"cleanup.policy" = "delete,compact", "retention.ms" = 5`))
-	w.write(later("five", "5") + configured(other+`, "retention.ms" = terraform_data.five.output`))
-	w.apply(0)
-	w.settle(configured(`"cleanup.policy" = "delete,compact", "retention.ms" = 5`))
-	w.settle(topic("t", 1, "deletion_protection = false\n  config = { "+other+`, "retention.ms" = "05" }`))
+	w.Converge(configured(`"cleanup.policy" = "delete,compact", "retention.ms" = 5`))
+	w.Write(unknownUntilApply("five", "5") + configured(other+`, "retention.ms" = terraform_data.five.output`))
+	w.Apply(tftest.Success)
+	w.Converge(configured(`"cleanup.policy" = "delete,compact", "retention.ms" = 5`))
+	w.Converge(topic("t", 1, "deletion_protection = false\n  config = { "+other+`, "retention.ms" = "05" }`))
 }
 
 // What is no whole number is the configuration's mistake, not the provider's.
@@ -235,29 +236,29 @@ data "kafkastorage_reserved_storage" "t" {
 			`planned_topics["t"].throughput_bytes_per_second = 1228.8.`,
 		},
 	} {
-		got := newWorkspace(t, configuration).must(1, "validate", "-no-color")
-		got.says(t, says...)
-		n := got.count("Error: Value must be a whole number") + got.count("Error: Value is too large")
-		if n != len(says) || got.count("Error:") != n {
-			t.Errorf("want %d errors:\n%s", len(says), got.text)
+		got := tftest.NewWorkspace(t, configuration).MustRun(tftest.Failure, "validate", "-no-color")
+		got.Contains(t, says...)
+		n := got.Count("Error: Value must be a whole number") + got.Count("Error: Value is too large")
+		if n != len(says) || got.Count("Error:") != n {
+			t.Errorf("want %d errors:\n%s", len(says), got.Text)
 		}
 	}
-	zero := newWorkspace(t, topic("t", 1, "replication_factor = 0")).must(1, "validate", "-no-color")
-	if zero.count("Error:") != 1 {
-		t.Errorf("want one error:\n%s", zero.text)
+	zero := tftest.NewWorkspace(t, topic("t", 1, "replication_factor = 0")).MustRun(tftest.Failure, "validate", "-no-color")
+	if zero.Count("Error:") != 1 {
+		t.Errorf("want one error:\n%s", zero.Text)
 	}
 }
 
 // Where the same apply creates the cluster, the plan says that its disks are not checked yet.
 func TestTopicUnknownCluster(t *testing.T) {
 	t.Parallel()
-	w := newWorkspace(t, later("servers", `"b"`)+topic("t", 1, "")+`
+	w := tftest.NewWorkspace(t, unknownUntilApply("servers", `"b"`)+topic("t", 1, "")+`
 provider "kafkastorage" {
   bootstrap_servers = [terraform_data.servers.output]
   storage_quota {}
 }
 `)
-	w.plan(2).says(t, "Warning: "+titleNotJudged)
+	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleNotJudged)
 }
 
 // A capacity that the same apply supplies holds up the check of the limit, and nothing else.
@@ -266,13 +267,13 @@ func TestTopicUnknownCapacity(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "t", 1, nil)
 	block := strings.Replace(eventStreams(fake, 5578424320, ""), "5578424320", "terraform_data.capacity.output", 1)
-	w := on(t, later("capacity", "5578424320")+block)
-	w.write(topic("t", 1, "") + "import {\n  to = kafkastorage_topic.t\n  id = \"t\"\n}\n")
-	w.plan(2).says(t, "1 to import, 1 to add, 0 to change")
-	w.refuse(topic("__consumer_offsets", 1, ""), titleInternal)
-	w.write(topic("new", 3, ""))
-	w.plan(2).says(t, "+ reserved_bytes = 5020581888", "Warning: "+titleNotJudged)
-	w.apply(1).says(t, "Error: "+titleLimit)
+	w := tftest.WithProvider(t, unknownUntilApply("capacity", "5578424320")+block)
+	w.Write(topic("t", 1, "") + "import {\n  to = kafkastorage_topic.t\n  id = \"t\"\n}\n")
+	w.Plan(tftest.Changes).Contains(t, "1 to import, 1 to add, 0 to change")
+	w.ExpectError(topic("__consumer_offsets", 1, ""), titleInternal)
+	w.Write(topic("new", 3, ""))
+	w.Plan(tftest.Changes).Contains(t, "+ reserved_bytes = 5020581888", "Warning: "+titleNotJudged)
+	w.Apply(tftest.Failure).Contains(t, "Error: "+titleLimit)
 	if fake.Has("new") {
 		t.Error("created beyond the limit")
 	}
@@ -285,15 +286,15 @@ func TestTopicReadWithUnknownServers(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	known := fmt.Sprintf("%q", fake.Bootstrap())
 	at := func(servers string) string { return strings.Replace(plainKafka(fake), known, servers, 1) }
-	w := newWorkspace(t, later("cluster", known)+at("terraform_data.cluster.output")+topic("t", 3, ""))
-	w.plan(2).says(t, "+ reserved_bytes = (known after apply)")
-	w.apply(0)
-	w.plan(0)
+	w := tftest.NewWorkspace(t, unknownUntilApply("cluster", known)+at("terraform_data.cluster.output")+topic("t", 3, ""))
+	w.Plan(tftest.Changes).Contains(t, "+ reserved_bytes = (known after apply)")
+	w.Apply(tftest.Success)
+	w.Plan(tftest.NoChanges)
 	unknown := at(`terraform_data.more.output == 1 ? terraform_data.cluster.output : ""`)
-	w.write(later("cluster", known) + later("more", "1") + unknown + topic("t", 4, ""))
-	w.plan(2).says(t, "~ partitions = 3 -> 4", "0 to destroy")
-	w.apply(0)
-	w.plan(0)
+	w.Write(unknownUntilApply("cluster", known) + unknownUntilApply("more", "1") + unknown + topic("t", 4, ""))
+	w.Plan(tftest.Changes).Contains(t, "~ partitions = 3 -> 4", "0 to destroy")
+	w.Apply(tftest.Success)
+	w.Plan(tftest.NoChanges)
 }
 
 // Names that look odd and are legal stay as they are, and stay apart. A rename that only swaps dots for underscores
@@ -301,17 +302,17 @@ func TestTopicReadWithUnknownServers(t *testing.T) {
 func TestTopicNames(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	odd := ""
 	for i, name := range []string{
 		"billing.DataStaged", "123", "-x", "_schemas", "A", "a", "__mine", "stock.levels_v1", strings.Repeat("y", 249),
 	} {
 		odd += topicAt(fmt.Sprintf("t%d", i), name, 1, "")
 	}
-	w.settle(odd + topicAt("one", "stock.levels", 1, ""))
-	w.write(odd + topicAt("one", "stock_levels", 1, "")) // the old name goes first
-	w.apply(0)
-	w.plan(0)
+	w.Converge(odd + topicAt("one", "stock.levels", 1, ""))
+	w.Write(odd + topicAt("one", "stock_levels", 1, "")) // the old name goes first
+	w.Apply(tftest.Success)
+	w.Plan(tftest.NoChanges)
 }
 
 // Kafka's own topics are never created or destroyed from here. They can be imported, changed
@@ -320,18 +321,18 @@ func TestTopicInternal_IsNeverCreatedOrDestroyed(t *testing.T) {
 	t.Parallel()
 	const name = "__consumer_offsets"
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	with := func(compression string) string {
 		return topicAt("t", name, 1, fmt.Sprintf("config = { \"compression.type\" = %q }", compression))
 	}
-	w.refuse(with("producer"), titleInternal)
+	w.ExpectError(with("producer"), titleInternal)
 	fake.CreateTopic(t, name, 1, map[string]string{"compression.type": "producer"})
-	w.importTopic(name)
-	w.plan(0)
-	w.settle(with("lz4"))
-	w.plan(1, "-replace="+topicT).says(t, titleInternal)
-	w.destroy(1).says(t, titleInternal)
-	w.refuse("", titleInternal)
+	importTopic(w, name)
+	w.Plan(tftest.NoChanges)
+	w.Converge(with("lz4"))
+	w.Plan(tftest.Failure, "-replace="+topicT).Contains(t, titleInternal)
+	w.Destroy(tftest.Failure).Contains(t, titleInternal)
+	w.ExpectError("", titleInternal)
 	if !fake.Has(name) {
 		t.Error("deleted")
 	}
@@ -342,7 +343,7 @@ func TestTopicInternal_IsNeverCreatedOrDestroyed(t *testing.T) {
 func TestTopicProbe_RefusalsAreHeardAtPlan(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	// A line each, because Terraform shows the one in question.
 	const settings = "config = {\n    \"retention.ms\" = 5\n    \"flush.ms\" = 7\n  }"
 	for _, c := range []struct {
@@ -357,20 +358,20 @@ func TestTopicProbe_RefusalsAreHeardAtPlan(t *testing.T) {
 		{"CreatePartitions", "INVALID_PARTITIONS", "no more", titleRefused, "partitions = 2", 2, true},
 	} {
 		if c.exists {
-			w.write(configured(`"retention.ms" = 5`))
-			w.apply(0)
+			w.Write(configured(`"retention.ms" = 5`))
+			w.Apply(tftest.Success)
 		}
 		remove := fake.Fail(t, kafkatest.Fault{Request: c.request, Topic: "t", Code: c.code, Message: c.message})
-		w.refuse(topic("t", c.partitions, settings), c.title, c.shown, c.message)
+		w.ExpectError(topic("t", c.partitions, settings), c.title, c.shown, c.message)
 		remove()
 	}
 	if fake.Overrides("t")["flush.ms"] != "" || fake.Partitions("t") != 1 {
 		t.Error("a plan has changed the topic")
 	}
 	fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Topic: "t", Code: "INVALID_PARTITIONS"})
-	w.env["KAFKASTORAGE_PLAN_VALIDATION"] = "offline" // whose plan must not ask, does not
-	w.write(topic("t", 2, settings))
-	w.plan(2)
+	w.Env["KAFKASTORAGE_PLAN_VALIDATION"] = "offline" // whose plan must not ask, does not
+	w.Write(topic("t", 2, settings))
+	w.Plan(tftest.Changes)
 }
 
 // A missing right is heard at plan, with the grant. Who may change nothing at all plans in
@@ -395,23 +396,23 @@ func TestTopicProbe_MissingRightsAreHeardAtPlan(t *testing.T) {
 			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Rights: rights})
 			fake.CreateTopic(t, "t", 1, nil)
 			fake.CreateTopic(t, "gone", 1, nil)
-			w := on(t, plainKafka(fake))
-			w.write(topic("t", 1, "") + topic("gone", 1, ""))
-			w.importTopic("t")
-			w.must(0, "import", "-no-color", "-input=false", "kafkastorage_topic.gone", "gone")
+			w := tftest.WithProvider(t, plainKafka(fake))
+			w.Write(topic("t", 1, "") + topic("gone", 1, ""))
+			importTopic(w, "t")
+			w.MustRun(tftest.Success, "import", "-no-color", "-input=false", "kafkastorage_topic.gone", "gone")
 			changed := configured(`"retention.ms" = 5`) + topic("new", 1, "")
 			if missing == "all" {
-				w.write(changed)
-				said := w.plan(2)
-				said.silent(t, "Error", "authorized", "kafka-acls.sh", titleDeletesData) // both are empty
+				w.Write(changed)
+				said := w.Plan(tftest.Changes)
+				said.Omits(t, "Error", "authorized", "kafka-acls.sh", titleDeletesData) // both are empty
 				return
 			}
 			if missing == "Delete" {
-				w.write(changed)
-				w.plan(2).says(t, "Warning: Right to delete the topic may be missing", grant)
+				w.Write(changed)
+				w.Plan(tftest.Changes).Contains(t, "Warning: Right to delete the topic may be missing", grant)
 				return
 			}
-			w.refuse(changed, "Not authorized to", grant)
+			w.ExpectError(changed, "Not authorized to", grant)
 		})
 	}
 }
@@ -421,14 +422,14 @@ func TestTopicProbe_MissingRightsAreHeardAtPlan(t *testing.T) {
 func TestTopicAdvice_GivesTheNumber(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
-	w := on(t, providerBlock(fake.Bootstrap(), ""))
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), ""))
 	advised := configured(`"retention.ms" = 259200000`) // 3 d beside the segment.ms of 7 d
-	w.write(advised + topic("inherits", 1, ""))
-	got := w.plan(2)
-	got.says(t, "Warning: "+titleOutlives, "Set it to at most 259200000 (3 d)")
-	got.silent(t, `"inherits":`, "similar warning")
-	w.settle(advised)
-	w.env["KAFKASTORAGE_ADVICE"] = "false"
-	w.write(configured(`"retention.ms" = 259200001`))
-	w.plan(2).silent(t, "Warning")
+	w.Write(advised + topic("inherits", 1, ""))
+	got := w.Plan(tftest.Changes)
+	got.Contains(t, "Warning: "+titleOutlives, "Set it to at most 259200000 (3 d)")
+	got.Omits(t, `"inherits":`, "similar warning")
+	w.Converge(advised)
+	w.Env["KAFKASTORAGE_ADVICE"] = "false"
+	w.Write(configured(`"retention.ms" = 259200001`))
+	w.Plan(tftest.Changes).Omits(t, "Warning")
 }

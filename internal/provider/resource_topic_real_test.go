@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // The life of a topic on real brokers: it is born with their defaults and none of its own, grows in
@@ -19,10 +20,10 @@ import (
 // missed nor created again by a question when somebody deletes it.
 func TestRealTopic_Lifecycle(t *testing.T) {
 	c := freshReal(t, realService)
-	w := on(t, plainKafka(c))
-	w.settle(bare)
+	w := tftest.WithProvider(t, plainKafka(c))
+	w.Converge(bare)
 	c.sets("t", map[string]string{})
-	w.holds(topicT, map[string]string{
+	w.ExpectState(topicT, map[string]string{
 		"partitions": "1", "replication_factor": "3", "config": "null", "reserved_bytes": "5020581888",
 	})
 	_, id := c.describe("t")
@@ -32,9 +33,9 @@ func TestRealTopic_Lifecycle(t *testing.T) {
 	// 5 × 3 × (2^53 + 1 + 512 MiB + 20 MiB for each of 16777217 segments)
 	const settings = `"max.compaction.lag.ms" = "9223372036854775807", "retention.bytes" = "9007199254740993",
 		"min.cleanable.dirty.ratio" = "0.50", "cleanup.policy" = "delete, delete"`
-	w.settle(topic("t", 5, "config = { "+settings+" }"))
+	w.Converge(topic("t", 5, "config = { "+settings+" }"))
 	grown := map[string]string{"partitions": "5", "reserved_bytes": "140385653002076175"}
-	w.holds(topicT, grown)
+	w.ExpectState(topicT, grown)
 	if partitions, now := c.describe("t"); partitions != 5 || now != id {
 		t.Errorf("%d partitions, id %s, which was %s", partitions, now, id)
 	}
@@ -46,14 +47,14 @@ func TestRealTopic_Lifecycle(t *testing.T) {
 		return err
 	})
 
-	w.must(0, "state", "rm", topicT)
-	w.importTopic("t")
-	w.plan(0)
-	w.holds(topicT, grown)
+	w.MustRun(tftest.Success, "state", "rm", topicT)
+	importTopic(w, "t")
+	w.Plan(tftest.NoChanges)
+	w.ExpectState(topicT, grown)
 
 	c.do(func(ctx context.Context) error { return c.client.Delete(ctx, "t") })
-	w.plan(2).says(t, "1 to add, 0 to change, 0 to destroy")
-	w.destroy(0, "-refresh=false")
+	w.Plan(tftest.Changes).Contains(t, "1 to add, 0 to change, 0 to destroy")
+	w.Destroy(tftest.Success, "-refresh=false")
 	if c.has("t") {
 		t.Error("a plan or a destroy has made the broker create the topic")
 	}
@@ -63,29 +64,29 @@ func TestRealTopic_Lifecycle(t *testing.T) {
 // lose.
 func TestRealTopic_NothingIsLost(t *testing.T) {
 	c := freshReal(t, realService)
-	w := on(t, plainKafka(c))
-	w.settle(topic("t", 1, ""))
-	w.plan(2, "-destroy", "-out=saved")
+	w := tftest.WithProvider(t, plainKafka(c))
+	w.Converge(topic("t", 1, ""))
+	w.Plan(tftest.Changes, "-destroy", "-out=saved")
 	c.do(func(ctx context.Context) error { return c.client.Delete(ctx, "t") })
 	c.create(kafkatest.RealTopic{Name: "t", Partitions: 1})
 	_, id := c.describe("t")
-	w.must(1, "apply", "-no-color", "-input=false", "saved").says(t, titleAnother)
-	w.apply(0).says(t, titleAnother, "1 changed")
-	w.write(topicAt("renamed", "t", 1, ""))
-	w.apply(1).says(t, titleTwice)
+	w.MustRun(tftest.Failure, "apply", "-no-color", "-input=false", "saved").Contains(t, titleAnother)
+	w.Apply(tftest.Success).Contains(t, titleAnother, "1 changed")
+	w.Write(topicAt("renamed", "t", 1, ""))
+	w.Apply(tftest.Failure).Contains(t, titleTwice)
 	if _, now := c.describe("t"); now != id {
 		t.Errorf("the topic %s is now %q", id, now)
 	}
 	c.create(kafkatest.RealTopic{Name: "u", Partitions: 1})
-	w.refuse(topic("t", 1, "")+topic("u", 1, ""), titleExists, "import {")
+	w.ExpectError(topic("t", 1, "")+topic("u", 1, ""), titleExists, "import {")
 }
 
 // Kafka gives new partitions as many replicas as the first one has, and while that moves it has too many.
 func TestRealTopic_PartitionsWaitForAReassignment(t *testing.T) {
 	c := freshReal(t, realService)
-	w := on(t, plainKafka(c))
+	w := tftest.WithProvider(t, plainKafka(c))
 	const one = "replication_factor = 1\n  config = { \"min.insync.replicas\" = 1 }"
-	w.settle(topic("t", 1, one))
+	w.Converge(topic("t", 1, one))
 	c.do(func(ctx context.Context) error { return c.Fill(ctx, "t", 1, 3_000_000) })
 	placed, err := c.client.Replicas(t.Context(), "t")
 	if err != nil {
@@ -93,7 +94,7 @@ func TestRealTopic_PartitionsWaitForAReassignment(t *testing.T) {
 	}
 	away := 1 + placed[0].Replicas[0]%3
 	c.do(func(ctx context.Context) error { return c.client.BeginMove(ctx, "t", away) })
-	w.refuse(topic("t", 3, one), titleOthersMove)
+	w.ExpectError(topic("t", 3, one), titleOthersMove)
 	c.do(func(ctx context.Context) error { // what Kafka does without the check
 		_, err := c.Admin(t).CreatePartitions(ctx, 1, "t")
 		return err
@@ -112,33 +113,33 @@ func TestRealTopic_PartitionsWaitForAReassignment(t *testing.T) {
 // delete the other topic first.
 func TestRealTopic_KafkasOwnRulesRefuseAtPlan(t *testing.T) {
 	c := freshReal(t, realService)
-	w := on(t, plainKafka(c))
-	w.refuse(configured(`"retention.byte" = 5`), titleUnknownSetting, "retention.bytes")
-	w.refuse(configured(`"message.format.version" = 1`), titleUnknownSetting)
-	w.refuse(configured(`"min.compaction.lag.ms" = 2000, "max.compaction.lag.ms" = 1000`), titleRefused,
+	w := tftest.WithProvider(t, plainKafka(c))
+	w.ExpectError(configured(`"retention.byte" = 5`), titleUnknownSetting, "retention.bytes")
+	w.ExpectError(configured(`"message.format.version" = 1`), titleUnknownSetting)
+	w.ExpectError(configured(`"min.compaction.lag.ms" = 2000, "max.compaction.lag.ms" = 1000`), titleRefused,
 		"INVALID_CONFIG")
-	w.refuse(configured(`"flush.messages" = 0`), titleRefused, "INVALID_CONFIG")
-	w.settle(topicAt("t", "stock.levels", 1, ""))
-	w.refuse(topicAt("t", "stock.levels", 1, "")+topicAt("u", "stock_levels", 1, ""), titleCollide)
-	w.write(topicAt("u", "stock_levels", 1, ""))
-	w.plan(2).says(t, titleCollides, "existing topic: stock.levels")
+	w.ExpectError(configured(`"flush.messages" = 0`), titleRefused, "INVALID_CONFIG")
+	w.Converge(topicAt("t", "stock.levels", 1, ""))
+	w.ExpectError(topicAt("t", "stock.levels", 1, "")+topicAt("u", "stock_levels", 1, ""), titleCollide)
+	w.Write(topicAt("u", "stock_levels", 1, ""))
+	w.Plan(tftest.Changes).Contains(t, titleCollides, "existing topic: stock.levels")
 }
 
 // One replica to three and back to two, with data, a producer and a consumer at work: no record is
 // lost, and each replica is in a rack of its own.
 func TestRealTopic_ReplicasMoveUnderTraffic(t *testing.T) {
 	c := freshReal(t, realService)
-	w := on(t, plainKafka(c))
+	w := tftest.WithProvider(t, plainKafka(c))
 	const partitions = 6
 	with := func(factor int) string {
 		body := fmt.Sprintf("replication_factor = %d\n  config = { \"min.insync.replicas\" = 1 }", factor)
 		return topic("t", partitions, body)
 	}
-	w.settle(with(1))
+	w.Converge(with(1))
 	c.do(func(ctx context.Context) error { return c.Fill(ctx, "t", partitions, 1_000_000) })
 	traffic := c.StartTraffic(t, "t")
 	for _, factor := range []int{3, 2} {
-		w.settle(with(factor))
+		w.Converge(with(factor))
 		c.do(func(ctx context.Context) error {
 			placed, err := c.client.Replicas(ctx, "t")
 			for p, partition := range placed {
@@ -153,5 +154,5 @@ func TestRealTopic_ReplicasMoveUnderTraffic(t *testing.T) {
 	if acknowledged, lost, err := traffic.Stop(); err != nil || len(lost) > 0 || acknowledged < 100 {
 		t.Errorf("%d acknowledged, lost %d, %v", acknowledged, len(lost), err)
 	}
-	w.refuse(with(4), titleReplicas)
+	w.ExpectError(with(4), titleReplicas)
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // bare is a topic that leaves everything to the cluster.
@@ -29,23 +30,23 @@ const bare = "resource \"kafkastorage_topic\" \"t\" {\n  name = \"t\"\n}\n"
 func TestTopic_Lifecycle(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, plainKafka(fake))
-	w.settle(bare)
-	w.holds(topicT, map[string]string{
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(bare)
+	w.ExpectState(topicT, map[string]string{
 		"id": `"t"`, "config": "null", "partitions": "1", "replication_factor": "3", "reserved_bytes": "5020581888",
 	})
 	sets(t, fake, "t", nil)
 
-	w.settle(configured(`"retention.bytes" = 104857600, "segment.ms" = 300000`))
-	w.write(topic("t", 4, `config = { "retention.bytes" = 53687091200 }`))
+	w.Converge(configured(`"retention.bytes" = 104857600, "segment.ms" = 300000`))
+	w.Write(topic("t", 4, `config = { "retention.bytes" = 53687091200 }`))
 	// 3 × 662700032 before, 4 × 3 × 56342085632 after; the number follows an old state too.
-	w.plan(2, "-refresh=false").says(t, "1 to change, 0 to destroy", "1988100096 -> 676105027584",
+	w.Plan(tftest.Changes, "-refresh=false").Contains(t, "1 to change, 0 to destroy", "1988100096 -> 676105027584",
 		`- "segment.ms" = "300000"`, "Warning: "+titleKeysMove)
-	w.apply(0)
+	w.Apply(tftest.Success)
 	sets(t, fake, "t", map[string]string{"retention.bytes": "53687091200"})
-	w.settle(bare) // leaves 4 partitions, which are never a change
+	w.Converge(bare) // leaves 4 partitions, which are never a change
 	sets(t, fake, "t", nil)
-	w.destroy(0)
+	w.Destroy(tftest.Success)
 	if fake.Has("t") {
 		t.Error("destroyed and still there")
 	}
@@ -56,23 +57,23 @@ func TestTopic_Lifecycle(t *testing.T) {
 func TestTopicReservedBytesSameInPlanAndApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, eventStreams(fake, 1<<50, ""))
+	w := tftest.WithProvider(t, eventStreams(fake, 1<<50, ""))
 	var many strings.Builder
 	for i := range 15 {
 		many.WriteString(topic(fmt.Sprintf("t%d", i), i+1, gibibyte))
 	}
-	w.write(many.String())
-	w.plan(2, "-out=saved")
+	w.Write(many.String())
+	w.Plan(tftest.Changes, "-out=saved")
 	var planned struct {
 		ResourceChanges []struct {
 			Address string
 			Change  struct{ After map[string]any }
 		} `json:"resource_changes"`
 	}
-	w.show(&planned, "saved")
-	w.must(0, "apply", "-no-color", "-input=false", "saved")
-	var applied state
-	w.show(&applied)
+	w.Show(&planned, "saved")
+	w.MustRun(tftest.Success, "apply", "-no-color", "-input=false", "saved")
+	var applied tftest.State
+	w.Show(&applied)
 	inState := map[string]any{}
 	for _, one := range applied.Values.RootModule.Resources {
 		inState[one.Address] = one.Values["reserved_bytes"]
@@ -90,14 +91,14 @@ func TestTopicReservedBytesSameInPlanAndApply(t *testing.T) {
 func TestTopicFewerPartitions(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(topic("t", 3, ""))
-	before := w.stateOf(topicT)
-	w.refuse(topic("t", 2, ""), titleFewer, "terraform taint")
-	w.plan(1, "-replace="+topicT).says(t, titleFewer)
-	w.taint(topicT)
-	w.settle(topic("t", 2, ""))
-	if after := w.stateOf(topicT); before["topic_id"] == after["topic_id"] || fake.Partitions("t") != 2 {
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(topic("t", 3, ""))
+	before := w.StateOf(topicT)
+	w.ExpectError(topic("t", 2, ""), titleFewer, "terraform taint")
+	w.Plan(tftest.Failure, "-replace="+topicT).Contains(t, titleFewer)
+	w.Taint(topicT)
+	w.Converge(topic("t", 2, ""))
+	if after := w.StateOf(topicT); before["topic_id"] == after["topic_id"] || fake.Partitions("t") != 2 {
 		t.Errorf("before %v, after %v", before, after)
 	}
 }
@@ -107,29 +108,29 @@ func TestTopicFewerPartitions(t *testing.T) {
 func TestTopicCreateWhileLiveIsPlanned(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, eventStreams(fake, 5578424320, ""))
-	w.settle(topic("t", 3, gibibyte))
-	w.apply(0, "-replace="+topicT).says(t, "1 added, 0 changed, 1 destroyed")
-	w.taint(topicT)
+	w := tftest.WithProvider(t, eventStreams(fake, 5578424320, ""))
+	w.Converge(topic("t", 3, gibibyte))
+	w.Apply(tftest.Success, "-replace="+topicT).Contains(t, "1 added, 0 changed, 1 destroyed")
+	w.Taint(topicT)
 	fake.Disturb(
 		t,
 		kafkatest.Disturbance{Request: "DeleteTopics", How: kafkatest.CutAfter, Times: 1},
 	) // the delete is waited for all the same
-	w.settle(topic("t", 3, gibibyte))
+	w.Converge(topic("t", 3, gibibyte))
 }
 
 // A topic deleted by hand is planned for creation; destroying one is no error.
 func TestTopicDeletedByHand(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	for _, more := range [][]string{nil, {"-refresh=false"}} {
-		w.settle(topic("t", 2, ""))
+		w.Converge(topic("t", 2, ""))
 		if err := fake.Cluster.DeleteTopic("t"); err != nil {
 			t.Fatal(err)
 		}
-		w.plan(2).says(t, "1 to add, 0 to change, 0 to destroy")
-		w.destroy(0, more...)
+		w.Plan(tftest.Changes).Contains(t, "1 to add, 0 to change, 0 to destroy")
+		w.Destroy(tftest.Success, more...)
 		if fake.Has("t") {
 			t.Error("the destroy has created the topic")
 		}
@@ -141,11 +142,11 @@ func TestTopicDeletedByHand(t *testing.T) {
 func TestTopicTwoCreatesOfOneName(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.refuse(topic("t", 2, "")+topicAt("twin", "t", 2, ""), titleTwice, `"t"`)
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.ExpectError(topic("t", 2, "")+topicAt("twin", "t", 2, ""), titleTwice, `"t"`)
 	fake.CreateTopic(t, "t", 2, map[string]string{"retention.ms": "5"})
-	w.write(topic("t", 2, `config = { "retention.ms" = 6 }`))
-	w.apply(1).says(t, "Error: "+titleExists, "import {")
+	w.Write(topic("t", 2, `config = { "retention.ms" = 6 }`))
+	w.Apply(tftest.Failure).Contains(t, "Error: "+titleExists, "import {")
 	sets(t, fake, "t", map[string]string{"retention.ms": "5"})
 }
 
@@ -154,29 +155,29 @@ func TestTopicTwoCreatesOfOneName(t *testing.T) {
 func TestTopicProtection_HoldsOnEveryWayToADelete(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, providerBlock(fake.Bootstrap(), "deletion_protection = true"))
-	w.settle(topic("t", 2, "") + topic("open", 1, "deletion_protection = false"))
-	w.write(topic("t", 2, "deletion_protection = true"))
-	w.apply(0) // deletes the unprotected one
-	w.destroy(1, "-refresh=false").says(t, titleProtected)
-	w.apply(1, "-replace="+topicT).says(t, titleProtected)
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "deletion_protection = true"))
+	w.Converge(topic("t", 2, "") + topic("open", 1, "deletion_protection = false"))
+	w.Write(topic("t", 2, "deletion_protection = true"))
+	w.Apply(tftest.Success) // deletes the unprotected one
+	w.Destroy(tftest.Failure, "-refresh=false").Contains(t, titleProtected)
+	w.Apply(tftest.Failure, "-replace="+topicT).Contains(t, titleProtected)
 	for _, way := range []string{"", topicAt("t", "u", 2, ""), topicAt("t", "u", 2, "deletion_protection = false")} {
-		w.refuse(way, titleProtected)
+		w.ExpectError(way, titleProtected)
 	}
-	w.write(topic("t", 2, "deletion_protection = true"))
-	w.taint(topicT)
-	w.apply(1).says(t, titleProtected, "terraform untaint")
+	w.Write(topic("t", 2, "deletion_protection = true"))
+	w.Taint(topicT)
+	w.Apply(tftest.Failure).Contains(t, titleProtected, "terraform untaint")
 	if !fake.Has("t") || fake.Has("open") {
 		t.Fatal("want t alone")
 	}
-	w.must(0, "untaint", "-no-color", topicT)
-	w.settle(topic("t", 2, "deletion_protection = false"))
+	w.MustRun(tftest.Success, "untaint", "-no-color", topicT)
+	w.Converge(topic("t", 2, "deletion_protection = false"))
 
-	w.head = plainKafka(fake)
-	w.settle(topic("t", 2, ""))
-	w.refuse(topicAt("t", "u", 2, "deletion_protection = true"), titleProtected)
-	w.write("")
-	w.destroy(0)
+	w.Header = plainKafka(fake)
+	w.Converge(topic("t", 2, ""))
+	w.ExpectError(topicAt("t", "u", 2, "deletion_protection = true"), titleProtected)
+	w.Write("")
+	w.Destroy(tftest.Success)
 }
 
 // Adoption makes a topic what the configuration says, so the next plan is empty, and names the settings that go. What
@@ -185,36 +186,36 @@ func TestTopicAdoption(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "t", 2, map[string]string{"retention.ms": "500000", "segment.ms": "600000"})
-	w := on(t, strings.Replace(eventStreams(fake, 5578424320, ""), "platform", "adopt_existing = true\n  platform", 1))
-	w.refuse(topic("t", 4, ""), titleLimit, "needs 3.1 GiB")
-	w.write(topic("t", 1, ""))
-	w.apply(1).says(t, titleFewer)
+	w := tftest.WithProvider(t, strings.Replace(eventStreams(fake, 5578424320, ""), "platform", "adopt_existing = true\n  platform", 1))
+	w.ExpectError(topic("t", 4, ""), titleLimit, "needs 3.1 GiB")
+	w.Write(topic("t", 1, ""))
+	w.Apply(tftest.Failure).Contains(t, titleFewer)
 
 	// One that stops half-way leaves no state: a tainted one would be replaced.
 	remove := fake.Fail(t, kafkatest.Fault{
 		Request: "CreatePartitions", Topic: "t", Code: "POLICY_VIOLATION", Writes: true,
 	})
 	const settings = `config = { "retention.ms" = 700000 }`
-	w.write(topic("t", 3, settings))
-	w.plan(2).says(t, titleLoses, `"segment.ms" = "600000"`)
-	w.apply(1)
-	if values := w.stateOf(topicT); values != nil {
+	w.Write(topic("t", 3, settings))
+	w.Plan(tftest.Changes).Contains(t, titleLoses, `"segment.ms" = "600000"`)
+	w.Apply(tftest.Failure)
+	if values := w.StateOf(topicT); values != nil {
 		t.Errorf("state: %v", values)
 	}
 	remove()
-	w.settle(topic("t", 3, settings))
+	w.Converge(topic("t", 3, settings))
 	sets(t, fake, "t", map[string]string{"retention.ms": "700000"})
 }
 
 // movable applies a topic of one replica on a fake cluster whose replicas can be moved:
 // partition 0 on broker 0, partition 1 on broker 1.
-func movable(t *testing.T) (*workspace, *kafkatest.FakeMoves) {
+func movable(t *testing.T) (*tftest.Workspace, *kafkatest.FakeMoves) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	moves := fake.Moves(t)
-	w := on(t, plainKafka(fake))
-	w.write(replicated(1, ""))
-	w.apply(0)
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Write(replicated(1, ""))
+	w.Apply(tftest.Success)
 	moves.Place("t", 0, 0)
 	moves.Place("t", 1, 1)
 	return w, moves
@@ -229,15 +230,15 @@ func replicated(factor int, more string) string {
 func TestTopicReplicas_ChangeInPlace(t *testing.T) {
 	t.Parallel()
 	w, moves := movable(t)
-	before := w.stateOf(topicT)
-	w.refuse(replicated(4, ""), titleReplicas, "at most 3")
+	before := w.StateOf(topicT)
+	w.ExpectError(replicated(4, ""), titleReplicas, "at most 3")
 	for _, factor := range []int{3, 2} {
-		w.settle(replicated(factor, ""))
+		w.Converge(replicated(factor, ""))
 		if len(moves.Replicas("t", 0)) != factor || len(moves.Replicas("t", 1)) != factor {
 			t.Errorf("%d: on %v and %v", factor, moves.Replicas("t", 0), moves.Replicas("t", 1))
 		}
 	}
-	if after := w.stateOf(topicT); before["topic_id"] != after["topic_id"] {
+	if after := w.StateOf(topicT); before["topic_id"] != after["topic_id"] {
 		t.Errorf("before %v, after %v", before, after)
 	}
 }
@@ -249,16 +250,16 @@ func TestTopicReplicas_AMoveIsNoDrift(t *testing.T) {
 	w, moves := movable(t)
 	moves.Last(-1)
 	moves.Begin("t", 0, 2)
-	w.plan(0)
+	w.Plan(tftest.NoChanges)
 	moves.Begin("t", 1, 2)
-	w.plan(0)
-	w.write(replicated(3, ""))
-	w.apply(1).says(t, titleOthersMove)
-	w.refuse(topic("t", 3, "replication_factor = 1"), titleOthersMove) // new partitions would get two replicas
+	w.Plan(tftest.NoChanges)
+	w.Write(replicated(3, ""))
+	w.Apply(tftest.Failure).Contains(t, titleOthersMove)
+	w.ExpectError(topic("t", 3, "replication_factor = 1"), titleOthersMove) // new partitions would get two replicas
 	moves.Place("t", 0, 0, 1)
 	moves.Place("t", 1, 1, 2)
-	w.write(replicated(1, ""))
-	w.plan(2).says(t, "~ replication_factor = 2 -> 1")
+	w.Write(replicated(1, ""))
+	w.Plan(tftest.Changes).Contains(t, "~ replication_factor = 2 -> 1")
 }
 
 // A topic is its id, not its name: a state deletes nothing in another cluster, or where somebody has made the topic
@@ -266,32 +267,32 @@ func TestTopicReplicas_AMoveIsNoDrift(t *testing.T) {
 func TestTopicOfAnotherCluster_IsKeptUntilAnApplyTakesItOver(t *testing.T) {
 	t.Parallel()
 	first, second := kafkatest.StartFake(t, kafkatest.FakeOptions{}), kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(first))
+	w := tftest.WithProvider(t, plainKafka(first))
 	both := topic("t", 1, "") + topic("u", 1, `config = { "retention.ms" = "07" }`)
-	w.settle(both)
+	w.Converge(both)
 	second.CreateTopic(t, "t", 1, nil)
 	second.CreateTopic(t, "u", 1, map[string]string{"retention.ms": "7"})
-	w.head = plainKafka(second)
+	w.Header = plainKafka(second)
 	for _, configuration := range []string{both, ""} {
-		w.write(configuration)
+		w.Write(configuration)
 		for _, option := range []string{"-refresh=true", "-refresh=false"} {
-			got := w.destroy(1, option)
-			got.says(t, "Error: "+titleAnother)
-			if n := got.count("terraform state rm"); n != 1 {
-				t.Errorf("the way out is told %d times:\n%s", n, got.text)
+			got := w.Destroy(tftest.Failure, option)
+			got.Contains(t, "Error: "+titleAnother)
+			if n := got.Count("terraform state rm"); n != 1 {
+				t.Errorf("the way out is told %d times:\n%s", n, got.Text)
 			}
 		}
 	}
-	w.write(topicAt("t", "new", 1, "") + topic("u", 1, ""))
-	w.plan(1).says(t, "Error: "+titleAnother)
-	w.write(both)
-	w.apply(1, "-replace="+topicT).says(t, "Error: "+titleAnother)
+	w.Write(topicAt("t", "new", 1, "") + topic("u", 1, ""))
+	w.Plan(tftest.Failure).Contains(t, "Error: "+titleAnother)
+	w.Write(both)
+	w.Apply(tftest.Failure, "-replace="+topicT).Contains(t, "Error: "+titleAnother)
 	if !second.Has("t") || !second.Has("u") {
 		t.Fatal("a topic of the second cluster is gone")
 	}
-	w.apply(0).says(t, "0 added, 1 changed, 0 destroyed") // the other was changed beside the -replace
-	w.plan(0).silent(t, "Warning")
-	w.destroy(0)
+	w.Apply(tftest.Success).Contains(t, "0 added, 1 changed, 0 destroyed") // the other was changed beside the -replace
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
+	w.Destroy(tftest.Success)
 	if second.Has("t") || !first.Has("t") {
 		t.Error("want the topics of the first cluster alone")
 	}
@@ -302,51 +303,51 @@ func TestTopicOfAnotherCluster_IsKeptUntilAnApplyTakesItOver(t *testing.T) {
 func TestTopicPlan_IsForTheTopicThatItWasMadeFor(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(topic("t", 1, ""))
-	apply := func() outcome { return w.must(1, "apply", "-no-color", "-input=false", "saved") }
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(topic("t", 1, ""))
+	apply := func() tftest.Result { return w.MustRun(tftest.Failure, "apply", "-no-color", "-input=false", "saved") }
 	for name, way := range map[string]struct{ configuration, option, title string }{
 		"update":  {topic("t", 2, ""), "-refresh=true", titleOutdated},
 		"destroy": {topic("t", 1, ""), "-destroy", titleAnother},
 		"removal": {"", "-refresh=true", titleAnother},
 	} {
-		w.write(way.configuration)
-		w.plan(2, way.option, "-out=saved")
+		w.Write(way.configuration)
+		w.Plan(tftest.Changes, way.option, "-out=saved")
 		if err := fake.Cluster.DeleteTopic("t"); err != nil {
 			t.Fatal(err)
 		}
 		fake.CreateTopic(t, "t", 1, nil)
-		apply().says(t, way.title)
+		apply().Contains(t, way.title)
 		if fake.Partitions("t") != 1 {
 			t.Errorf("%s: the other topic has %d partitions", name, fake.Partitions("t"))
 		}
-		w.write(topic("t", 1, ""))
-		w.apply(0).says(t, "Warning: "+titleAnother)
-		w.plan(0).silent(t, "Warning")
+		w.Write(topic("t", 1, ""))
+		w.Apply(tftest.Success).Contains(t, "Warning: "+titleAnother)
+		w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	}
-	w.write(topic("t", 2, ""))
-	w.plan(2, "-out=saved")
+	w.Write(topic("t", 2, ""))
+	w.Plan(tftest.Changes, "-out=saved")
 	alter(t, fake, "t", map[string]string{"retention.bytes": "5"})
-	apply().says(t, titleOutdated, `it now has "retention.bytes" = "5"`)
+	apply().Contains(t, titleOutdated, `it now has "retention.bytes" = "5"`)
 	sets(t, fake, "t", map[string]string{"retention.bytes": "5"})
-	w.plan(2, "-out=saved")
+	w.Plan(tftest.Changes, "-out=saved")
 	if err := fake.Cluster.DeleteTopic("t"); err != nil {
 		t.Fatal(err)
 	}
-	apply().says(t, titleOutdated, "it was deleted")
+	apply().Contains(t, titleOutdated, "it was deleted")
 }
 
 // A broker that catches up leaves out topics that exist. They do not leave the state for that.
 func TestTopicThatOneBrokerDoesNotKnow_StaysInTheState(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(topic("t", 1, ""))
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(topic("t", 1, ""))
 	fake.Fail(t, kafkatest.Fault{ // in the list of all topics, and when asked for alone
 		Request: "Metadata", Topic: "t", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2,
 	})
-	w.plan(1).says(t, "Error: Brokers disagree", `"t" is on broker`)
-	w.plan(0)
+	w.Plan(tftest.Failure).Contains(t, "Error: Brokers disagree", `"t" is on broker`)
+	w.Plan(tftest.NoChanges)
 }
 
 // Ctrl-C and a timeout end the wait, not the move: the state keeps the old number, and the
@@ -357,24 +358,24 @@ func TestTopicReplicas_AnInterruptedRunIsContinued(t *testing.T) {
 	moves.Last(-1)
 	begun := make(chan struct{})
 	moves.OnMove(sync.OnceFunc(func() { close(begun) }))
-	w.write(replicated(2, ""))
-	applied := w.start("apply", "-no-color", "-input=false", "-auto-approve")
+	w.Write(replicated(2, ""))
+	applied := w.Start("apply", "-no-color", "-input=false", "-auto-approve")
 	select {
 	case <-begun:
-	case <-applied.ended:
-		t.Fatal(applied.outcome().text)
+	case <-applied.Done:
+		t.Fatal(applied.Wait().Text)
 	}
-	if err := applied.command.Process.Signal(os.Interrupt); err != nil {
+	if err := applied.Command.Process.Signal(os.Interrupt); err != nil {
 		t.Fatal(err)
 	}
-	applied.outcome().says(t, titleMoving)
-	w.holds(topicT, map[string]string{"replication_factor": "1"})
-	w.write(replicated(1, ""))
-	w.plan(0).says(t, "Warning: "+titleMoving, "on its way to 2 replicas", "--cancel")
-	w.write(replicated(2, `timeouts = { update = "1s" }`))
-	w.apply(1).says(t, titleMoving)
+	applied.Wait().Contains(t, titleMoving)
+	w.ExpectState(topicT, map[string]string{"replication_factor": "1"})
+	w.Write(replicated(1, ""))
+	w.Plan(tftest.NoChanges).Contains(t, "Warning: "+titleMoving, "on its way to 2 replicas", "--cancel")
+	w.Write(replicated(2, `timeouts = { update = "1s" }`))
+	w.Apply(tftest.Failure).Contains(t, titleMoving)
 	moves.Last(1)
-	w.settle(replicated(2, ""))
+	w.Converge(replicated(2, ""))
 }
 
 // -1 leaves the factor to the cluster: it stays as written, plans nothing, and the real
@@ -382,13 +383,13 @@ func TestTopicReplicas_AnInterruptedRunIsContinued(t *testing.T) {
 func TestTopicReplicas_MinusOneStays(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, plainKafka(fake))
-	w.settle(replicated(-1, gibibyte))
-	w.holds(
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(replicated(-1, gibibyte))
+	w.ExpectState(
 		topicT,
 		map[string]string{"replication_factor": "-1", "reserved_bytes": "10041163776"},
 	) // 1673527296 × 2 × 3
-	w.settle(replicated(3, gibibyte))
+	w.Converge(replicated(3, gibibyte))
 }
 
 // A creation whose answer is lost must not leave a topic that no state knows: it is
@@ -396,22 +397,22 @@ func TestTopicReplicas_MinusOneStays(t *testing.T) {
 func TestTopicCreate_WhoseAnswerIsLostIsKept(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, providerBlock(fake.Bootstrap(), `request_timeout = "2s"`))
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), `request_timeout = "2s"`))
 	remove := fake.Disturb(t, kafkatest.Disturbance{
 		Request: "CreateTopics", Writes: true, How: kafkatest.CutAfter, Times: 1,
 	})
 	const config = `config = { "max.message.bytes" = 5 }`
-	w.settle(topic("t", 3, config))
+	w.Converge(topic("t", 3, config))
 	if remove() == 0 {
 		t.Error("nothing was disturbed")
 	}
 
-	w.write(topic("t", 3, config) + topic("u", 3, config))
-	w.plan(2, "-out=saved")
+	w.Write(topic("t", 3, config) + topic("u", 3, config))
+	w.Plan(tftest.Changes, "-out=saved")
 	fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", Writes: true, How: kafkatest.CutBefore, Times: 1})
 	fake.CreateTopic(t, "u", 3, map[string]string{"max.message.bytes": "6"})
-	w.must(1, "apply", "-no-color", "-input=false", "saved").says(t, titleExists)
-	if values := w.stateOf("kafkastorage_topic.u"); values != nil {
+	w.MustRun(tftest.Failure, "apply", "-no-color", "-input=false", "saved").Contains(t, titleExists)
+	if values := w.StateOf("kafkastorage_topic.u"); values != nil {
 		t.Errorf("state: %v", values)
 	}
 }
@@ -426,12 +427,12 @@ func TestTopicStateComesWithError(t *testing.T) {
 	} {
 		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{BareCreations: true})
 		remove := fake.Fail(t, fault)
-		w := on(t, plainKafka(fake))
-		w.write(topic("t", 3, `timeouts = { create = "1s" }`))
-		w.apply(0).says(t, "Warning: ")
-		w.holds(topicT, map[string]string{"name": `"t"`, "partitions": "3"})
+		w := tftest.WithProvider(t, plainKafka(fake))
+		w.Write(topic("t", 3, `timeouts = { create = "1s" }`))
+		w.Apply(tftest.Success).Contains(t, "Warning: ")
+		w.ExpectState(topicT, map[string]string{"name": `"t"`, "partitions": "3"})
 		remove()
-		w.plan(0)
+		w.Plan(tftest.NoChanges)
 	}
 }
 
@@ -450,17 +451,17 @@ func TestTopicCreate_InterruptedKeepsWhatIsCreated(t *testing.T) {
 				}
 			}
 		}
-		if err := applied.command.Process.Signal(signal); err != nil {
+		if err := applied.Command.Process.Signal(signal); err != nil {
 			t.Fatal(err)
 		}
-		got := applied.outcome()
-		if got.code == 0 {
-			t.Errorf("an interrupted apply succeeded:\n%s", got.text)
+		got := applied.Wait()
+		if got.Code == 0 {
+			t.Errorf("an interrupted apply succeeded:\n%s", got.Text)
 		}
-		got.silent(t, titleRefused)
-		w.holds(topicT, map[string]string{"name": `"t"`, "partitions": "3"})
-		w.apply(0)
-		w.plan(0)
+		got.Omits(t, titleRefused)
+		w.ExpectState(topicT, map[string]string{"name": `"t"`, "partitions": "3"})
+		w.Apply(tftest.Success)
+		w.Plan(tftest.NoChanges)
 	}
 }
 
@@ -468,10 +469,10 @@ func TestTopicCreate_InterruptedKeepsWhatIsCreated(t *testing.T) {
 func TestProvider_EndsWithItsTerraform(t *testing.T) {
 	t.Parallel()
 	_, applied, providers := creating(t)
-	if err := applied.command.Process.Kill(); err != nil {
+	if err := applied.Command.Process.Kill(); err != nil {
 		t.Fatal(err)
 	}
-	applied.outcome()
+	applied.Wait()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	for len(providers) > 0 {
@@ -487,26 +488,26 @@ func TestProvider_EndsWithItsTerraform(t *testing.T) {
 }
 
 // creating is an apply whose topic "t" the cluster has created and not answered yet, with its provider's processes.
-func creating(t *testing.T) (w *workspace, applied *running, providers []*os.Process) {
+func creating(t *testing.T) (w *tftest.Workspace, applied *tftest.Process, providers []*os.Process) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.Disturb(t, kafkatest.Disturbance{
 		Request: "CreateTopics", Writes: true, How: kafkatest.Delay, By: 2 * time.Second, Times: 1,
 	})
-	w = on(t, plainKafka(fake))
-	w.write(topic("t", 3, ""))
-	applied = w.start("apply", "-no-color", "-input=false", "-auto-approve")
+	w = tftest.WithProvider(t, plainKafka(fake))
+	w.Write(topic("t", 3, ""))
+	applied = w.Start("apply", "-no-color", "-input=false", "-auto-approve")
 	ticker := time.NewTicker(20 * time.Millisecond)
 	defer ticker.Stop()
 	for !fake.Has("t") {
 		select {
-		case <-applied.ended:
-			t.Fatal(applied.outcome().text)
+		case <-applied.Done:
+			t.Fatal(applied.Wait().Text)
 		case <-ticker.C:
 		}
 	}
-	children := w.startProgram("pgrep", "-P", strconv.Itoa(applied.command.Process.Pid)).outcome()
-	for _, id := range strings.Fields(children.text) {
+	children := w.StartProgram("pgrep", "-P", strconv.Itoa(applied.Command.Process.Pid)).Wait()
+	for _, id := range strings.Fields(children.Text) {
 		pid, err := strconv.Atoi(id)
 		if err != nil {
 			t.Fatal(err)
@@ -528,45 +529,45 @@ func creating(t *testing.T) (w *workspace, applied *running, providers []*os.Pro
 func TestTopicUpdate_HalfDoneIsSeenByTheNextPlan(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, providerBlock(fake.Bootstrap(), "request_timeout = \"2s\"\n  advice = false"))
-	w.settle(configured(`"retention.ms" = 1000`))
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "request_timeout = \"2s\"\n  advice = false"))
+	w.Converge(configured(`"retention.ms" = 1000`))
 	remove := fake.Fail(t, kafkatest.Fault{
 		Request: "CreatePartitions", Topic: "t", Code: "CLUSTER_AUTHORIZATION_FAILED", Writes: true,
 	})
-	w.write(topic("t", 3, `config = { "retention.ms" = 2000 }`))
-	w.apply(1)
-	w.holds(topicT, map[string]string{"partitions": "1", "config": `{"retention.ms":"2000"}`})
+	w.Write(topic("t", 3, `config = { "retention.ms" = 2000 }`))
+	w.Apply(tftest.Failure)
+	w.ExpectState(topicT, map[string]string{"partitions": "1", "config": `{"retention.ms":"2000"}`})
 	remove()
-	w.plan(2).says(t, "~ partitions = 1 -> 3")
-	w.apply(0)
+	w.Plan(tftest.Changes).Contains(t, "~ partitions = 1 -> 3")
+	w.Apply(tftest.Success)
 
 	stop := fake.Lie("t")
-	w.write(topic("t", 3, `config = { "retention.ms" = 3000 }`))
-	w.apply(1).says(t, titleNotKept, `"3000"`, `"2000"`)
-	w.holds(topicT, map[string]string{"config": `{"retention.ms":"2000"}`})
+	w.Write(topic("t", 3, `config = { "retention.ms" = 3000 }`))
+	w.Apply(tftest.Failure).Contains(t, titleNotKept, `"3000"`, `"2000"`)
+	w.ExpectState(topicT, map[string]string{"config": `{"retention.ms":"2000"}`})
 	stop()
-	w.settle(topic("t", 3, `config = { "retention.ms" = 3000 }`))
+	w.Converge(topic("t", 3, `config = { "retention.ms" = 3000 }`))
 }
 
 // A creation that goes wrong must not taint the topic: the next apply would delete it.
 func TestTopicCreate_ThatGoesWrongIsMendedInPlace(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	stop := fake.Lie("t")
-	w.write(configured(`"retention.ms" = 3000`))
-	w.apply(0).says(t, "Warning: "+titleNotKept)
+	w.Write(configured(`"retention.ms" = 3000`))
+	w.Apply(tftest.Success).Contains(t, "Warning: "+titleNotKept)
 	stop()
-	w.plan(2).says(t, "0 to add, 1 to change, 0 to destroy")
-	w.settle(configured(`"retention.ms" = 3000`))
+	w.Plan(tftest.Changes).Contains(t, "0 to add, 1 to change, 0 to destroy")
+	w.Converge(configured(`"retention.ms" = 3000`))
 }
 
 // A read that is denied is an error and never means "gone" or "no settings".
 func TestTopicRead_DeniedIsAnErrorAndTheStateStays(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(configured(`"retention.ms" = 5`))
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(configured(`"retention.ms" = 5`))
 	for _, request := range []string{"DescribeConfigs", "Metadata"} {
 		if request == "Metadata" { // whoever may not describe a topic does not find it in the list of all
 			if err := fake.Cluster.DeleteTopic("t"); err != nil {
@@ -574,9 +575,9 @@ func TestTopicRead_DeniedIsAnErrorAndTheStateStays(t *testing.T) {
 			}
 		}
 		remove := fake.Fail(t, kafkatest.Fault{Request: request, Topic: "t", Code: "TOPIC_AUTHORIZATION_FAILED"})
-		w.plan(1).says(t, titleMayNotRead, "kafka-acls.sh")
+		w.Plan(tftest.Failure).Contains(t, titleMayNotRead, "kafka-acls.sh")
 		remove()
-		w.holds(topicT, map[string]string{"config": `{"retention.ms":"5"}`})
+		w.ExpectState(topicT, map[string]string{"config": `{"retention.ms":"5"}`})
 	}
 }
 
@@ -586,15 +587,15 @@ func TestTopicRead_DeniedIsAnErrorAndTheStateStays(t *testing.T) {
 func TestTopicReadLeavesForeignSettingsAlone(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
-	w.settle(configured(`"retention.ms" = 1000, "remote.storage.enable" = null, "preallocate" = false`))
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(configured(`"retention.ms" = 1000, "remote.storage.enable" = null, "preallocate" = false`))
 	want := map[string]string{
 		"leader.replication.throttled.replicas": "0:1", "follower.replication.throttled.replicas": "0:2",
 		"remote.storage.enable": "true", "local.retention.ms": "500",
 	}
 	alter(t, fake, "t", want)
-	w.plan(0)
-	w.settle(configured(`"retention.ms" = 2000, "remote.storage.enable" = null, "preallocate" = false`))
+	w.Plan(tftest.NoChanges)
+	w.Converge(configured(`"retention.ms" = 2000, "remote.storage.enable" = null, "preallocate" = false`))
 	want["retention.ms"], want["preallocate"] = "2000", "false"
 	if diff := cmp.Diff(want, fake.Overrides("t")); diff != "" {
 		t.Error(diff)

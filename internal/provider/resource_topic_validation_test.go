@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 const (
@@ -20,34 +21,34 @@ const (
 func TestValidation_NamesThatCollide(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := on(t, plainKafka(fake))
+	w := tftest.WithProvider(t, plainKafka(fake))
 	dot, underscore := topicAt("a", "shop.orders", 1, ""), topicAt("b", "shop_orders", 1, "")
-	w.refuse(dot+underscore, titleCollide, "shop.orders", "shop_orders")
-	w.settle(dot)
-	w.refuse(dot+underscore, titleCollide)
+	w.ExpectError(dot+underscore, titleCollide, "shop.orders", "shop_orders")
+	w.Converge(dot)
+	w.ExpectError(dot+underscore, titleCollide)
 	remove := fake.Fail(t, kafkatest.Fault{
 		Request: "CreateTopics", Code: "INVALID_TOPIC_EXCEPTION",
 		Message: "it collides with existing topic: shop.orders",
 	})
-	w.write(underscore)
-	w.plan(2).says(t, "Warning: "+titleCollides, "existing topic: shop.orders")
+	w.Write(underscore)
+	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleCollides, "existing topic: shop.orders")
 	remove()
-	w.apply(0)
+	w.Apply(tftest.Success)
 }
 
 // Each question that a throttled cluster gets uses up the quota that the apply needs.
 func TestValidation_AThrottledClusterIsNotAskedAgain(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := newWorkspace(t, providerBlock(fake.Bootstrap(), "")+topic("a", 1, "")+topic("b", 1, "")+topic("c", 1, ""))
-	w.env["TF_CLI_ARGS_plan"] = "-parallelism=1"
+	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+topic("a", 1, "")+topic("b", 1, "")+topic("c", 1, ""))
+	w.Env["TF_CLI_ARGS_plan"] = "-parallelism=1"
 	remove := fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "THROTTLING_QUOTA_EXCEEDED"})
-	got := w.plan(2)
-	asked, told := remove(), got.count("Warning: "+titleNotValidated)
+	got := w.Plan(tftest.Changes)
+	asked, told := remove(), got.Count("Warning: "+titleNotValidated)
 	if asked > 2 || told != 1 { // one question is for the defaults
-		t.Errorf("asked %d times, told %d times:\n%s", asked, told, got.text)
+		t.Errorf("asked %d times, told %d times:\n%s", asked, told, got.Text)
 	}
-	got.says(t, "controller_mutation_rate")
+	got.Contains(t, "controller_mutation_rate")
 }
 
 // Who may change topics and not create them learns that at plan, also before there is any topic. Credentials that only
@@ -66,11 +67,11 @@ func TestValidation_MissingCreateIsFoundAtPlan(t *testing.T) {
 			if exists {
 				fake.CreateTopic(t, "foreign", 1, nil)
 			}
-			w := newWorkspace(t, providerBlock(fake.Bootstrap(), "")+topic("new", 1, ""))
+			w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+topic("new", 1, ""))
 			if writes {
-				w.plan(1).says(t, "--operation Create --topic 'new'")
+				w.Plan(tftest.Failure).Contains(t, "--operation Create --topic 'new'")
 			} else {
-				w.plan(2).says(t, "Warning: "+titleNotValidated, "may only read")
+				w.Plan(tftest.Changes).Contains(t, "Warning: "+titleNotValidated, "may only read")
 			}
 		}
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // fleetTopic is a topic of testdata/fleet.json, which is the shape of a real fleet.
@@ -70,13 +71,13 @@ func TestMeasured_AFleetKeptByTime(t *testing.T) {
 		fake.SetDisks(kafkatest.FakeDisks{TotalBytes: total, UsedBytes: total / 100 * percent, Topics: sizes})
 	}
 	full(60)
-	w := on(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
-	w.write(imports)
-	w.plan(2).silent(t, "Warning", "Error")
-	w.apply(0)
-	w.write(fleet)
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
+	w.Write(imports)
+	w.Plan(tftest.Changes).Omits(t, "Warning", "Error")
+	w.Apply(tftest.Success)
+	w.Write(fleet)
 	fake.ForgetRequests()
-	w.plan(0).silent(t, "Warning", "Error")
+	w.Plan(tftest.NoChanges).Omits(t, "Warning", "Error")
 	if n := fake.Requests()["DescribeLogDirs"]; n != 0 {
 		t.Errorf("a plan without changes has asked %d times for sizes", n)
 	}
@@ -86,8 +87,8 @@ func TestMeasured_AFleetKeptByTime(t *testing.T) {
 		twenty += topic(fmt.Sprintf("usual%d", i), 10, `config = { "retention.ms" = 604800000 }`)
 	}
 	fake.ForgetRequests()
-	w.write(fleet + twenty)
-	w.plan(2).silent(t, "Warning", "Error")
+	w.Write(fleet + twenty)
+	w.Plan(tftest.Changes).Omits(t, "Warning", "Error")
 	if n := fake.Requests()["DescribeLogDirs"]; n != 3 {
 		t.Errorf("%d requests for sizes to three brokers", n)
 	}
@@ -95,11 +96,11 @@ func TestMeasured_AFleetKeptByTime(t *testing.T) {
 	full(84)
 	known := `throughput_bytes_per_second = 1000000
   config = { "retention.ms" = 604800000 }`
-	w.write(fleet + topic("known", 10, known))
-	w.plan(1).says(t, titleLimit, "broker 0 is 84 % full", "What would fit")
+	w.Write(fleet + topic("known", 10, known))
+	w.Plan(tftest.Failure).Contains(t, titleLimit, "broker 0 is 84 % full", "What would fit")
 	// the first topic sets nothing
-	w.write(strings.Replace(fleet, "jsondecode(\"{", "jsondecode(\"{\\\"flush.ms\\\":\\\"7\\\"", 1))
-	w.plan(2).silent(t, "Warning", "Error")
+	w.Write(strings.Replace(fleet, "jsondecode(\"{", "jsondecode(\"{\\\"flush.ms\\\":\\\"7\\\"", 1))
+	w.Plan(tftest.Changes).Omits(t, "Warning", "Error")
 }
 
 // Totals are what the disks hold and what planned topics add, and enforce compares them with the disks.
@@ -110,13 +111,13 @@ func TestMeasured_TotalsByHand(t *testing.T) {
 	fake.SetDisks(kafkatest.FakeDisks{
 		TotalBytes: 1000 << 30, UsedBytes: 100 << 30, Topics: map[string]int64{"old": 60 << 30},
 	})
-	w := on(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
 	planned := func(rate int) string {
 		return dataBlock(fmt.Sprintf("enforce = true\n  planned_topics = { new = {\n    config = { "+
 			"\"retention.ms\" = 86400000 }\n    throughput_bytes_per_second = %d\n  } }", rate))
 	}
-	w.write(planned(1<<20) + "output \"all\" {\n  value = data.kafkastorage_reserved_storage.all\n}\n")
-	values, _ := w.outputs()["all"].(map[string]any)
+	w.Write(planned(1<<20) + "output \"all\" {\n  value = data.kafkastorage_reserved_storage.all\n}\n")
+	values, _ := w.Outputs()["all"].(map[string]any)
 	want := map[string]string{
 		"live_bytes":      "193273528320",  // 3 replicas of 60 GiB
 		"peak_bytes":      "465221713920",  // with 3 replicas of a day at 1 MiB/s, and half of a segment of 100 MiB
@@ -125,11 +126,11 @@ func TestMeasured_TotalsByHand(t *testing.T) {
 		"available_bytes": "2143970918400",
 		"summary":         `"180.0 GiB stored, 433.2 GiB after this plan, limit 2.3 TiB, 1.9 TiB left"`,
 	}
-	if diff := cmp.Diff(want, pickJSON(values, slices.Collect(maps.Keys(want))...)); diff != "" {
+	if diff := cmp.Diff(want, tftest.PickJSON(values, slices.Collect(maps.Keys(want))...)); diff != "" {
 		t.Error(diff)
 	}
-	w.write(planned(10 << 20))
-	w.plan(1).says(t, "Error: "+titleLimit, "stored now", "broker 0 is 10 % full")
+	w.Write(planned(10 << 20))
+	w.Plan(tftest.Failure).Contains(t, "Error: "+titleLimit, "stored now", "broker 0 is 10 % full")
 }
 
 // Each obstacle is one clear message: a right that is missing, a broker that is down, and brokers that are too old.
@@ -163,15 +164,15 @@ func TestMeasured_SaysWhyDisksCannotBeRead(t *testing.T) {
 			if tt.down {
 				fake.HideDisks(0)
 			}
-			w := newWorkspace(
+			w := tftest.NewWorkspace(
 				t,
 				providerBlock(fake.Bootstrap(), "storage_quota {\n"+tt.quota+"\n}")+topic("a", 1, "")+topic("b", 1, "")+
 					dataBlock(""),
 			)
-			got := w.plan(tt.code)
-			got.says(t, tt.says...)
-			if n := got.count("kafka-acls.sh") + got.count("Set capacity_bytes") + got.count("these brokers"); n != 1 {
-				t.Errorf("the cause is told %d times:\n%s", n, got.text)
+			got := w.Plan(tt.code)
+			got.Contains(t, tt.says...)
+			if n := got.Count("kafka-acls.sh") + got.Count("Set capacity_bytes") + got.Count("these brokers"); n != 1 {
+				t.Errorf("the cause is told %d times:\n%s", n, got.Text)
 			}
 		})
 	}
@@ -185,15 +186,15 @@ func TestMeasured_OnlyAKnownRateRefuses(t *testing.T) {
 	disks := kafkatest.FakeDisks{TotalBytes: 3_000_000_000, UsedBytes: 1_000_000_000}
 	fake.SetDisks(disks)
 	keep := func(name, ms string) string { return topic(name, 1, `config = { "retention.ms" = `+ms+` }`) }
-	w := on(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
-	w.write(topic("a", 9, `config = { "retention.bytes" = 5497558138880 }`) + keep("b", "-1"))
-	if got := w.plan(2); got.count("Warning: "+titleGrowth) != 1 || !strings.Contains(got.flat(), "No topic has data") {
-		t.Errorf("without data:\n%s", got.text)
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
+	w.Write(topic("a", 9, `config = { "retention.bytes" = 5497558138880 }`) + keep("b", "-1"))
+	if got := w.Plan(tftest.Changes); got.Count("Warning: "+titleGrowth) != 1 || !strings.Contains(got.Flat(), "No topic has data") {
+		t.Errorf("without data:\n%s", got.Text)
 	}
 
 	steady, young := keep("steady", "259200000"), keep("young", "259200000")
-	w.write(steady + young)
-	w.apply(0)
+	w.Write(steady + young)
+	w.Apply(tftest.Success)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	for name, step := range map[string]time.Duration{"steady": time.Hour, "young": time.Second} {
@@ -204,8 +205,8 @@ func TestMeasured_OnlyAKnownRateRefuses(t *testing.T) {
 	disks.Topics = map[string]int64{"steady": 356_400_000, "young": 300_000_000}
 	fake.SetDisks(disks)
 	for _, ms := range []string{"2592000000", "-1"} {
-		w.refuse(keep("steady", ms)+young, titleLimit, "At 1,000 B/s")
-		w.write(steady + keep("young", ms))
-		w.plan(2).says(t, "Warning: "+titleGrowth, "once its records span a day")
+		w.ExpectError(keep("steady", ms)+young, titleLimit, "At 1,000 B/s")
+		w.Write(steady + keep("young", ms))
+		w.Plan(tftest.Changes).Contains(t, "Warning: "+titleGrowth, "once its records span a day")
 	}
 }

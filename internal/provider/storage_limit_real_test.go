@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // servicePartition is what one partition reserves with the service's defaults:
@@ -29,19 +30,19 @@ func TestRealQuota_PlanKnowsWhatTheServiceWouldRefuse(t *testing.T) {
 	c := freshReal(t, realService)
 	capacity := capacityFor(7 * servicePartition)
 	c.SetCapacity(t, capacity)
-	w := on(t, eventStreams(c, capacity, ""))
+	w := tftest.WithProvider(t, eventStreams(c, capacity, ""))
 	two := topic("a", 3, "") + topic("b", 3, "")
-	w.refuse(two+topic("c", 3, ""), titleLimit)
-	w.apply(1)
+	w.ExpectError(two+topic("c", 3, ""), titleLimit)
+	w.Apply(tftest.Failure)
 	for _, name := range []string{"a", "b", "c"} {
 		if c.has(name) {
 			t.Errorf("the refused plan has created %q", name)
 		}
 	}
-	w.settle(two + topic("c", 1, ""))
+	w.Converge(two + topic("c", 1, ""))
 	policy := c.PolicyReserved(t)
 	for name, reserved := range policy.Topics {
-		w.holds("kafkastorage_topic."+name, map[string]string{"reserved_bytes": reserved.Bytes.String()})
+		w.ExpectState("kafkastorage_topic."+name, map[string]string{"reserved_bytes": reserved.Bytes.String()})
 	}
 	if policy.Total.Int64() != 7*servicePartition {
 		t.Errorf("the policy counts %d", policy.Total)
@@ -51,17 +52,17 @@ func TestRealQuota_PlanKnowsWhatTheServiceWouldRefuse(t *testing.T) {
 	if words := c.JudgePartitions(t, "c", 2); words == "" {
 		t.Error("the policy's rule lets a partition more pass")
 	}
-	w.refuse(two+topic("c", 2, ""), titleLimit)
+	w.ExpectError(two+topic("c", 2, ""), titleLimit)
 
 	// One byte less of a limit, and both refuse the last topic.
-	w.write(two)
-	w.apply(0)
+	w.Write(two)
+	w.Apply(tftest.Success)
 	capacity = capacityFor(7*servicePartition - 1)
 	c.SetCapacity(t, capacity)
-	w.head = eventStreams(c, capacity, "")
-	w.refuse(two+topic("c", 1, ""), titleLimit)
-	w.env["KAFKASTORAGE_ENFORCEMENT"] = "off"
-	w.apply(1).says(t, titlePolicy, "POLICY_VIOLATION")
+	w.Header = eventStreams(c, capacity, "")
+	w.ExpectError(two+topic("c", 1, ""), titleLimit)
+	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "off"
+	w.Apply(tftest.Failure).Contains(t, titlePolicy, "POLICY_VIOLATION")
 }
 
 // Between plan and apply of a saved plan the cluster may fill up: apply judges once more. Where no
@@ -70,18 +71,18 @@ func TestRealQuota_SavedPlanIsJudgedAgain(t *testing.T) {
 	c := freshReal(t, realService)
 	capacity := capacityFor(7 * servicePartition)
 	c.SetCapacity(t, capacity)
-	w := on(t, eventStreams(c, capacity, ""))
-	w.write(topic("a", 2, "") + topic("b", 2, "depends_on = [kafkastorage_topic.a]"))
-	w.plan(2, "-out=saved")
+	w := tftest.WithProvider(t, eventStreams(c, capacity, ""))
+	w.Write(topic("a", 2, "") + topic("b", 2, "depends_on = [kafkastorage_topic.a]"))
+	w.Plan(tftest.Changes, "-out=saved")
 	c.create(kafkatest.RealTopic{Name: "foreign", Partitions: 4})
-	refused := w.must(1, "apply", "-no-color", "-input=false", "saved")
-	refused.says(t, "Error: "+titleLimit)
-	refused.silent(t, "POLICY_VIOLATION")
+	refused := w.MustRun(tftest.Failure, "apply", "-no-color", "-input=false", "saved")
+	refused.Contains(t, "Error: "+titleLimit)
+	refused.Omits(t, "POLICY_VIOLATION")
 	if !c.has("a") || c.has("b") {
 		t.Error("the cluster holds something else than a and foreign")
 	}
-	w.head = providerBlock(c.Bootstrap(), `platform = "event_streams"`)
-	w.refuse(topic("a", 2, "")+topic("b", 2, ""), titlePolicy, "POLICY_VIOLATION")
+	w.Header = providerBlock(c.Bootstrap(), `platform = "event_streams"`)
+	w.ExpectError(topic("a", 2, "")+topic("b", 2, ""), titlePolicy, "POLICY_VIOLATION")
 }
 
 // A team that may do nothing outside its prefix leaves replicas to the cluster, also for its first topic.
@@ -90,10 +91,10 @@ func TestRealQuota_ATeamLeavesReplicasToTheCluster(t *testing.T) {
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{
 		Operations: []string{"Create", "Alter", "AlterConfigs", "Delete"}, TopicPrefix: "payments.",
 	})
-	w := on(t, c.as(kafkatest.UserWriter,
+	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter,
 		"storage_quota {\n capacity_bytes = 107374182400\n topic_prefix = \"payments.\"\n}\n"))
-	w.write(topicAt("t", "payments.first", 1, gibibyte))
-	w.plan(2).says(t, "+ reserved_bytes = ")
-	w.settle(topicAt("t", "payments.first", 1, gibibyte) + topicAt("u", "payments.second", 1, gibibyte))
-	w.destroy(0)
+	w.Write(topicAt("t", "payments.first", 1, gibibyte))
+	w.Plan(tftest.Changes).Contains(t, "+ reserved_bytes = ")
+	w.Converge(topicAt("t", "payments.first", 1, gibibyte) + topicAt("u", "payments.second", 1, gibibyte))
+	w.Destroy(tftest.Success)
 }

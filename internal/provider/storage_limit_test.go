@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // gibibyte is the body of a topic that keeps 1 GiB: with the service's defaults 1673527296
@@ -24,17 +25,17 @@ const gibibyte = `config = { "retention.bytes" = 1073741824 }`
 func TestQuota_RefusesWhatOnlyTogetherIsTooMuch(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, eventStreams(fake, 2*5578424320-1, ""))
-	w.write(topic("a", 3, gibibyte))
-	w.plan(2).silent(t, "Warning", "Error")
+	w := tftest.WithProvider(t, eventStreams(fake, 2*5578424320-1, ""))
+	w.Write(topic("a", 3, gibibyte))
+	w.Plan(tftest.Changes).Omits(t, "Warning", "Error")
 	both := topic("a", 3, gibibyte) + topic("b", 3, gibibyte)
-	w.refuse(both, titleLimit, "5020581888 bytes", "5020581887 bytes are left")
-	w.apply(1)
+	w.ExpectError(both, titleLimit, "5020581888 bytes", "5020581887 bytes are left")
+	w.Apply(tftest.Failure)
 	if fake.Has("a") || fake.Has("b") {
 		t.Error("a refused plan has created a topic")
 	}
-	w.head = eventStreams(fake, 2*5578424320, "") // equality is allowed
-	w.settle(both)
+	w.Header = eventStreams(fake, 2*5578424320, "") // equality is allowed
+	w.Converge(both)
 }
 
 // A value that a message offers is copied at night without thinking: it must plan, and be the
@@ -43,12 +44,12 @@ func TestQuota_WhatItOffersFitsAndNoMore(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "there", 2, map[string]string{"retention.bytes": "1073741824"})
-	w := on(t, eventStreams(fake, 10737418240, ""))
-	refused := w.refuse(topic("a", 9, gibibyte), titleLimit)
+	w := tftest.WithProvider(t, eventStreams(fake, 10737418240, ""))
+	refused := w.ExpectError(topic("a", 9, gibibyte), titleLimit)
 	number := func(pattern string) int {
-		offered := regexp.MustCompile(pattern).FindStringSubmatch(refused.flat())
+		offered := regexp.MustCompile(pattern).FindStringSubmatch(refused.Flat())
 		if offered == nil {
-			t.Fatalf("nothing is offered:\n%s", refused.text)
+			t.Fatalf("nothing is offered:\n%s", refused.Text)
 		}
 		n, _ := strconv.Atoi(offered[1])
 		return n
@@ -57,12 +58,12 @@ func TestQuota_WhatItOffersFitsAndNoMore(t *testing.T) {
 	keeps := func(bytes int) string {
 		return topic("a", 9, fmt.Sprintf(`config = { "retention.bytes" = %d }`, bytes))
 	}
-	w.write(topic("a", partitions, gibibyte))
-	w.plan(2)
-	w.refuse(topic("a", partitions+1, gibibyte), titleLimit)
-	w.write(keeps(retention))
-	w.plan(2)
-	w.refuse(keeps(retention+1), titleLimit)
+	w.Write(topic("a", partitions, gibibyte))
+	w.Plan(tftest.Changes)
+	w.ExpectError(topic("a", partitions+1, gibibyte), titleLimit)
+	w.Write(keeps(retention))
+	w.Plan(tftest.Changes)
+	w.ExpectError(keeps(retention+1), titleLimit)
 }
 
 // Only growth is refused: on a cluster over its limit one can still shrink, change what does
@@ -70,10 +71,10 @@ func TestQuota_WhatItOffersFitsAndNoMore(t *testing.T) {
 func TestQuota_RefusesOnlyGrowth(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, eventStreams(fake, 1<<40, ""))
+	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
 	a, b := topic("a", 3, gibibyte), topic("b", 3, gibibyte)
-	w.settle(a + b)
-	w.head = eventStreams(fake, 1<<30, "")
+	w.Converge(a + b)
+	w.Header = eventStreams(fake, 1<<30, "")
 	const uncounted = `config = { "retention.bytes" = 1073741824, "segment.ms" = 600000 }`
 	for _, step := range []struct {
 		law, configuration string
@@ -86,13 +87,13 @@ func TestQuota_RefusesOnlyGrowth(t *testing.T) {
 		{"one byte more", topic("a", 3, `config = { "retention.bytes" = 1073741825 }`) + b, 1},
 		{"growth beside a release", topic("a", 4, gibibyte), 1},
 	} {
-		w.write(step.configuration)
-		if got := w.run("plan", "-no-color", "-input=false", "-detailed-exitcode"); got.code != step.code {
-			t.Errorf("%s: exit %d, want %d\n%s", step.law, got.code, step.code, got.text)
+		w.Write(step.configuration)
+		if got := w.Run("plan", "-no-color", "-input=false", "-detailed-exitcode"); got.Code != step.code {
+			t.Errorf("%s: exit %d, want %d\n%s", step.law, got.Code, step.code, got.Text)
 		}
 	}
-	w.write(a + b)
-	w.destroy(0)
+	w.Write(a + b)
+	w.Destroy(tftest.Success)
 }
 
 // A topic that nothing bounds cannot be held against a limit: creating one is refused with a
@@ -101,23 +102,23 @@ func TestQuota_RefusesToCreateWhatNothingBounds(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	head := withQuota(fake, "kafka", 3*10737418240, "")
-	w := on(t, head)
+	w := tftest.WithProvider(t, head)
 	free := topic("a", 3, `config = { "retention.bytes" = -1 }`)
-	refused := w.refuse(free, titleUnbounded)
-	offered := regexp.MustCompile(`"retention.bytes" = "(\d+)"`).FindStringSubmatch(refused.flat())
+	refused := w.ExpectError(free, titleUnbounded)
+	offered := regexp.MustCompile(`"retention.bytes" = "(\d+)"`).FindStringSubmatch(refused.Flat())
 	if offered == nil {
-		t.Fatalf("no bound is offered:\n%s", refused.text)
+		t.Fatalf("no bound is offered:\n%s", refused.Text)
 	}
-	w.write(topic("a", 3, fmt.Sprintf(`config = { "retention.bytes" = %s }`, offered[1])))
-	w.plan(2)
-	w.env["KAFKASTORAGE_ENFORCEMENT"] = "off"
-	w.write(free)
-	w.apply(0)
-	delete(w.env, "KAFKASTORAGE_ENFORCEMENT")
-	w.settle(topic("a", 3, `config = { "retention.bytes" = -1, "retention.ms" = 604800001 }`))
-	w.refuse(topic("a", 4, `config = { "retention.bytes" = -1 }`), titleUnbounded)
-	w.write(topic("a", 3, gibibyte))
-	w.plan(2)
+	w.Write(topic("a", 3, fmt.Sprintf(`config = { "retention.bytes" = %s }`, offered[1])))
+	w.Plan(tftest.Changes)
+	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "off"
+	w.Write(free)
+	w.Apply(tftest.Success)
+	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
+	w.Converge(topic("a", 3, `config = { "retention.bytes" = -1, "retention.ms" = 604800001 }`))
+	w.ExpectError(topic("a", 4, `config = { "retention.bytes" = -1 }`), titleUnbounded)
+	w.Write(topic("a", 3, gibibyte))
+	w.Plan(tftest.Changes)
 }
 
 // The emergency switch beats the configuration, both ways, and every run says so where it
@@ -139,16 +140,16 @@ func TestQuota_EnvironmentBeatsConfiguration(t *testing.T) {
 		{"off", "", 2, nil, "Warning"},
 		{"error", "none", 1, []string{titleEnvironment}, titleLimit},
 	} {
-		w := newWorkspace(t, eventStreams(fake, 1<<30, fmt.Sprintf("enforcement = %q", c.hcl))+growing)
-		w.env["KAFKASTORAGE_ENFORCEMENT"] = c.env
-		got := w.plan(c.code)
-		got.says(t, c.says...)
-		got.silent(t, c.silent)
+		w := tftest.NewWorkspace(t, eventStreams(fake, 1<<30, fmt.Sprintf("enforcement = %q", c.hcl))+growing)
+		w.Env["KAFKASTORAGE_ENFORCEMENT"] = c.env
+		got := w.Plan(c.code)
+		got.Contains(t, c.says...)
+		got.Omits(t, c.silent)
 	}
-	w := newWorkspace(t, providerBlock(fake.Bootstrap(), "")+growing)
-	w.plan(2).says(t, "+ reserved_bytes = 15061745664") // three replicas count on platform kafka
-	w.env["KAFKASTORAGE_CAPACITY_BYTES"] = "1073741824"
-	w.plan(1).says(t, titleLimit)
+	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+growing)
+	w.Plan(tftest.Changes).Contains(t, "+ reserved_bytes = 15061745664") // three replicas count on platform kafka
+	w.Env["KAFKASTORAGE_CAPACITY_BYTES"] = "1073741824"
+	w.Plan(tftest.Failure).Contains(t, titleLimit)
 }
 
 // A total that leaves topics out is too low, so growth is refused: once at length.
@@ -157,15 +158,15 @@ func TestQuota_RefusesGrowthWhereTopicsAreHidden(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "foreign", 1, nil)
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Code: "TOPIC_AUTHORIZATION_FAILED"})
-	w := on(t, eventStreams(fake, 1<<40, ""))
-	w.write(topic("a", 1, gibibyte) + topic("b", 1, gibibyte))
-	refused := w.plan(1)
-	refused.says(t, "Error: "+titleUnreadable, "1 topic cannot be read", "topic_prefix")
-	if long, all := refused.count("the role Reader"), refused.count("Error:"); long != 1 || all != 2 {
-		t.Errorf("%d of %d errors are long:\n%s", long, all, refused.text)
+	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
+	w.Write(topic("a", 1, gibibyte) + topic("b", 1, gibibyte))
+	refused := w.Plan(tftest.Failure)
+	refused.Contains(t, "Error: "+titleUnreadable, "1 topic cannot be read", "topic_prefix")
+	if long, all := refused.Count("the role Reader"), refused.Count("Error:"); long != 1 || all != 2 {
+		t.Errorf("%d of %d errors are long:\n%s", long, all, refused.Text)
 	}
-	w.env["KAFKASTORAGE_ENFORCEMENT"] = "warn"
-	w.plan(2).says(t, "Warning: "+titleUnreadable)
+	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "warn"
+	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleUnreadable)
 }
 
 // With a prefix only the topics of one team count, here and in the data source. 5578424320 bytes hold three partitions.
@@ -174,25 +175,25 @@ func TestQuota_TopicPrefixIsABudget(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "others", 9, map[string]string{"retention.bytes": "1073741824"})
 	fake.CreateTopic(t, "app-old", 1, map[string]string{"retention.bytes": "1073741824"})
-	w := on(t, eventStreams(fake, 5578424320, `topic_prefix = "app-"`))
-	w.write(topic("app-a", 2, gibibyte) + topic("b", 9, gibibyte))
-	passed := w.plan(2)
-	passed.says(t, "Warning: "+titleNotCovered, `"b" is not counted`)
-	if n := passed.count("Warning:"); n != 1 {
-		t.Errorf("%d warnings:\n%s", n, passed.text)
+	w := tftest.WithProvider(t, eventStreams(fake, 5578424320, `topic_prefix = "app-"`))
+	w.Write(topic("app-a", 2, gibibyte) + topic("b", 9, gibibyte))
+	passed := w.Plan(tftest.Changes)
+	passed.Contains(t, "Warning: "+titleNotCovered, `"b" is not counted`)
+	if n := passed.Count("Warning:"); n != 1 {
+		t.Errorf("%d warnings:\n%s", n, passed.Text)
 	}
-	w.refuse(topic("app-a", 3, gibibyte), titleLimit)
-	w.write(dataBlock("planned_topics = { b = { partitions = 9 } }") +
+	w.ExpectError(topic("app-a", 3, gibibyte), titleLimit)
+	w.Write(dataBlock("planned_topics = { b = { partitions = 9 } }") +
 		"output \"all\" {\n  value = data.kafkastorage_reserved_storage.all\n}\n")
-	values, _ := w.outputs()["all"].(map[string]any)
-	if got := pickJSON(values, "live_bytes", "final_bytes"); got["live_bytes"] != "1673527296" ||
+	values, _ := w.Outputs()["all"].(map[string]any)
+	if got := tftest.PickJSON(values, "live_bytes", "final_bytes"); got["live_bytes"] != "1673527296" ||
 		got["final_bytes"] != "1673527296" {
 		t.Errorf("the data source counts %v", got)
 	}
-	w.head = providerBlock(fake.Bootstrap(), "")
-	w.env["KAFKASTORAGE_TOPIC_PREFIX"] = "app-"
-	w.write(topic("app-a", 1, gibibyte))
-	w.plan(1).says(t, "Provider setting is missing", "capacity_bytes")
+	w.Header = providerBlock(fake.Bootstrap(), "")
+	w.Env["KAFKASTORAGE_TOPIC_PREFIX"] = "app-"
+	w.Write(topic("app-a", 1, gibibyte))
+	w.Plan(tftest.Failure).Contains(t, "Provider setting is missing", "capacity_bytes")
 }
 
 // A replacement is no growth, but on a cluster over its limit a service may refuse the create
@@ -201,13 +202,13 @@ func TestQuota_TopicPrefixIsABudget(t *testing.T) {
 func TestQuota_WarnsThatAReplacementMayNotComeBack(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, eventStreams(fake, 5578424320, ""))
-	w.settle(topic("t", 3, gibibyte))
-	w.head = eventStreams(fake, 5578424319, "")
-	w.write(topic("t", 3, gibibyte))
-	w.plan(2, "-replace="+topicT)
-	w.taint(topicT)
-	w.plan(2).says(t, "Warning: "+titleMayNotComeBack)
+	w := tftest.WithProvider(t, eventStreams(fake, 5578424320, ""))
+	w.Converge(topic("t", 3, gibibyte))
+	w.Header = eventStreams(fake, 5578424319, "")
+	w.Write(topic("t", 3, gibibyte))
+	w.Plan(tftest.Changes, "-replace="+topicT)
+	w.Taint(topicT)
+	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleMayNotComeBack)
 }
 
 // Topics that are written one after the other count once each, by name: after the first
@@ -215,14 +216,14 @@ func TestQuota_WarnsThatAReplacementMayNotComeBack(t *testing.T) {
 func TestTopicCountsOnceInApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, eventStreams(fake, 11156848640, ""))
+	w := tftest.WithProvider(t, eventStreams(fake, 11156848640, ""))
 	configuration := ""
 	for i := range 6 {
 		configuration += topic(fmt.Sprintf("t%d", i), 1, gibibyte)
 	}
-	w.write(configuration)
-	w.apply(0, "-parallelism=2")
-	w.plan(0)
+	w.Write(configuration)
+	w.Apply(tftest.Success, "-parallelism=2")
+	w.Plan(tftest.NoChanges)
 }
 
 // With a state that is not refreshed a call without a change can look like growth: it books
@@ -230,13 +231,13 @@ func TestTopicCountsOnceInApply(t *testing.T) {
 func TestTopicStaleStateBooksNothing(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, eventStreams(fake, 1<<40, ""))
-	w.settle(topic("t", 3, gibibyte))
+	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
+	w.Converge(topic("t", 3, gibibyte))
 	alter(t, fake, "t", map[string]string{"retention.bytes": "1048576"})
-	w.head = eventStreams(fake, 1<<30, "")
-	w.write(topic("t", 3, gibibyte))
-	w.plan(0, "-refresh=false")
-	w.plan(1).says(t, titleLimit) // refreshed, the growth back to 1 GiB shows
+	w.Header = eventStreams(fake, 1<<30, "")
+	w.Write(topic("t", 3, gibibyte))
+	w.Plan(tftest.NoChanges, "-refresh=false")
+	w.Plan(tftest.Failure).Contains(t, titleLimit) // refreshed, the growth back to 1 GiB shows
 }
 
 // terraform plan -destroy walks an ordinary plan first, in which a topic that does not exist
@@ -244,13 +245,13 @@ func TestTopicStaleStateBooksNothing(t *testing.T) {
 func TestTopicDestroyOverLimit(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, eventStreams(fake, 5578424320, ""))
-	w.settle(topic("a", 3, gibibyte))
-	w.write(topic("a", 3, gibibyte) + topic("b", 3, gibibyte))
-	w.plan(1, "-destroy").says(t, titleLimit)
-	w.plan(2, "-destroy", "-refresh=false")
-	w.env["KAFKASTORAGE_ENFORCEMENT"] = "off"
-	w.destroy(0)
+	w := tftest.WithProvider(t, eventStreams(fake, 5578424320, ""))
+	w.Converge(topic("a", 3, gibibyte))
+	w.Write(topic("a", 3, gibibyte) + topic("b", 3, gibibyte))
+	w.Plan(tftest.Failure, "-destroy").Contains(t, titleLimit)
+	w.Plan(tftest.Changes, "-destroy", "-refresh=false")
+	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "off"
+	w.Destroy(tftest.Success)
 }
 
 // A process reads the cluster once, however many topics it plans: a plan without changes costs
@@ -258,15 +259,15 @@ func TestTopicDestroyOverLimit(t *testing.T) {
 func TestRequests_OneReadingOfTheClusterPerProcess(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := on(t, eventStreams(fake, 1<<50, ""))
+	w := tftest.WithProvider(t, eventStreams(fake, 1<<50, ""))
 	var forty strings.Builder
 	for i := range 40 {
 		forty.WriteString(topic(fmt.Sprintf("t%02d", i), 1, ""))
 	}
 	plan := func(configuration string) map[string]int {
-		w.settle(configuration)
+		w.Converge(configuration)
 		fake.ForgetRequests()
-		w.plan(0)
+		w.Plan(tftest.NoChanges)
 		return fake.Requests()
 	}
 	many := plan(forty.String())
@@ -282,9 +283,9 @@ func TestRequests_OneReadingOfTheClusterPerProcess(t *testing.T) {
 		t.Errorf("requests (-one topic +forty topics):\n%s", diff)
 	}
 
-	w.write(topic("t00", 1, `config = { "retention.ms" = 100000 }`))
+	w.Write(topic("t00", 1, `config = { "retention.ms" = 100000 }`))
 	fake.ForgetRequests()
-	w.apply(0)
+	w.Apply(tftest.Success)
 	writes := 0
 	for _, request := range fake.Received() {
 		if request.Name == "IncrementalAlterConfigs" && !request.ValidateOnly {
@@ -309,11 +310,11 @@ func TestQuota_WarnsOfALimitThatChecksLittle(t *testing.T) {
 		"accounting": {withQuota(fake, "kafka", 1<<37, ""), "measured", "Storage is counted in another way"},
 		"name":       {withQuota(fake, "kafka", 1<<37, ""), "", titleNotCovered},
 	} {
-		w := on(t, tt.head)
-		w.env["KAFKASTORAGE_ACCOUNTING"] = tt.accounting
-		w.write(topic("a", 1, topics) + topic("b", 1, topics) + topic("__heartbeat", 1, topics))
-		if got := w.plan(2); got.count("Warning: "+tt.title) != 1 {
-			t.Errorf("%s: want one warning %q:\n%s", name, tt.title, got.text)
+		w := tftest.WithProvider(t, tt.head)
+		w.Env["KAFKASTORAGE_ACCOUNTING"] = tt.accounting
+		w.Write(topic("a", 1, topics) + topic("b", 1, topics) + topic("__heartbeat", 1, topics))
+		if got := w.Plan(tftest.Changes); got.Count("Warning: "+tt.title) != 1 {
+			t.Errorf("%s: want one warning %q:\n%s", name, tt.title, got.Text)
 		}
 	}
 }

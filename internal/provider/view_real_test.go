@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // teamRights are those that the guide to permissions grants to a team, for topics whose names begin with "app-".
@@ -26,62 +27,62 @@ func TestRealView_PartialRefusesGrowthOnly(t *testing.T) {
 		Name: "others", Partitions: 9, Settings: map[string]string{"retention.bytes": "1073741824"},
 	})
 	c.SetGrants(t, kafkatest.UserWriter, teamRights...)
-	w := on(t, c.as(kafkatest.UserWriter, ""))
+	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 	one := topic("app-one", 1, "")
-	w.settle(one)
+	w.Converge(one)
 	grown := one + topic("app-two", 1, `config = { "retention.bytes" = 1000000 }`)
 	quota := func(prefix string) string {
 		return c.as(kafkatest.UserWriter, "storage_quota {\n capacity_bytes = 107374182400\n"+prefix+"\n}\n")
 	}
-	w.head = quota("")
-	w.refuse(grown, titleUnreadable, "topic_prefix")
-	w.write(topic("app-one", 1, `config = { "max.message.bytes" = 70000 }`))
-	w.plan(2)
-	w.write("")
-	w.plan(2)
+	w.Header = quota("")
+	w.ExpectError(grown, titleUnreadable, "topic_prefix")
+	w.Write(topic("app-one", 1, `config = { "max.message.bytes" = 70000 }`))
+	w.Plan(tftest.Changes)
+	w.Write("")
+	w.Plan(tftest.Changes)
 
-	w.head = quota(`topic_prefix = "app-"`)
-	w.write(grown)
-	w.plan(2).silent(t, "Warning")
-	w.head = quota(`topic_prefix = "ap"`) // the team sees only a part of these
-	w.write(grown)
-	w.plan(1)
+	w.Header = quota(`topic_prefix = "app-"`)
+	w.Write(grown)
+	w.Plan(tftest.Changes).Omits(t, "Warning")
+	w.Header = quota(`topic_prefix = "ap"`) // the team sees only a part of these
+	w.Write(grown)
+	w.Plan(tftest.Failure)
 
 	// What the message says to grant is enough.
 	c.SetGrants(t, kafkatest.UserWriter, append(teamRights[:2:2],
 		kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}, TopicPrefix: "*"})...)
-	w.head = quota("")
-	w.write(grown)
-	w.plan(2).silent(t, titleUnreadable)
+	w.Header = quota("")
+	w.Write(grown)
+	w.Plan(tftest.Changes).Omits(t, titleUnreadable)
 }
 
 // A deletion says what it loses, as far as the user may know it.
 func TestRealView_DeletionSaysWhatIsLost(t *testing.T) {
 	c := freshSecure(t)
 	c.SetGrants(t, kafkatest.UserWriter, teamRights...)
-	w := on(t, c.as(kafkatest.UserWriter, ""))
+	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 	one, empty := topic("app-one", 1, ""), topic("app-empty", 1, "")
-	w.settle(one + empty)
+	w.Converge(one + empty)
 	c.do(func(ctx context.Context) error { return c.client.Produce(ctx, "app-one", "a record") })
-	w.write(empty)
-	w.plan(2).says(t, `"app-one" holds 1 record`) // without the right to read sizes
+	w.Write(empty)
+	w.Plan(tftest.Changes).Contains(t, `"app-one" holds 1 record`) // without the right to read sizes
 	c.SetGrants(
 		t,
 		kafkatest.UserWriter,
 		teamRights[0],
 		kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}},
 	)
-	w.plan(2).says(t, `"app-one" holds 7`) // about 70 bytes
-	w.write(one)
-	w.plan(2).silent(t, "Warning")
+	w.Plan(tftest.Changes).Contains(t, `"app-one" holds 7`) // about 70 bytes
+	w.Write(one)
+	w.Plan(tftest.Changes).Omits(t, "Warning")
 }
 
 // A topic that could be created and not be read back is refused before anything is sent, with the right to grant.
 func TestRealView_IncompleteRightsAreFoundAtPlan(t *testing.T) {
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "other", Partitions: 1}) // without any right to write, credentials only plan
-	w := on(t, c.as(kafkatest.UserWriter, ""))
-	w.write(topic("app-new", 1, ""))
+	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+	w.Write(topic("app-new", 1, ""))
 	for missing, rights := range map[string][]string{
 		"--operation Create --topic 'app-new'":          {"Describe", "DescribeConfigs"},
 		"--operation Describe --topic 'app-new'":        {"Create", "DescribeConfigs"},
@@ -94,10 +95,10 @@ func TestRealView_IncompleteRightsAreFoundAtPlan(t *testing.T) {
 		if missing == "" {
 			code = 2
 		}
-		w.plan(code).says(t, missing)
+		w.Plan(code).Contains(t, missing)
 	}
 	// A team without any topic yet is known by its rights to the new one.
 	c.SetGrants(t, kafkatest.UserWriter, teamRights[1],
 		kafkatest.Grant{Operations: []string{"Alter", "AlterConfigs", "Delete"}, TopicPrefix: "app-"})
-	w.plan(1).says(t, "--operation Create --topic 'app-new'")
+	w.Plan(tftest.Failure).Contains(t, "--operation Create --topic 'app-new'")
 }

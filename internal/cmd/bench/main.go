@@ -30,6 +30,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 var (
@@ -99,7 +100,7 @@ func bench(ctx context.Context) error {
 	})
 	flag.Parse()
 	builds[1].binary = filepath.Join(dir, "provider")
-	if err := kafkatest.BuildProvider(ctx, builds[1].binary); err != nil {
+	if err := tftest.BuildProvider(ctx, builds[1].binary); err != nil {
 		return err
 	}
 
@@ -194,7 +195,7 @@ func measure(
 	ctx context.Context, env []string, name, binary string,
 	requests func() (map[string]int, error), samples map[string][]sample,
 ) error {
-	w, err := kafkatest.NewWorkspace(env...)
+	w, err := tftest.NewSandbox(env...)
 	if err != nil {
 		return err
 	}

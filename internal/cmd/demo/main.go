@@ -21,6 +21,7 @@ import (
 	"syscall"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // teams each have 14 topics on the cluster. Of the quickstart's three topics any two fit beside them, and all three do
@@ -44,13 +45,13 @@ func run(ctx context.Context, root string, out io.Writer) error {
 		return err
 	}
 	defer cluster.Close()
-	w, err := kafkatest.NewWorkspace()
+	w, err := tftest.NewSandbox()
 	if err != nil {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(w.Dir) }()
 	fmt.Fprint(out, "Building the provider. The first time, this takes a minute or two.\n\n")
-	if err := kafkatest.BuildProvider(ctx, w.Provider()); err != nil {
+	if err := tftest.BuildProvider(ctx, w.Provider()); err != nil {
 		return err
 	}
 	if err := copyQuickstart(root, w.Dir, cluster.Bootstrap()); err != nil {
@@ -138,7 +139,7 @@ var (
 
 // show runs a command that should succeed, and prints those of its lines that the story is about.
 func show(
-	ctx context.Context, w *kafkatest.Workspace, out io.Writer, lines *regexp.Regexp, command, plan string,
+	ctx context.Context, w *tftest.Sandbox, out io.Writer, lines *regexp.Regexp, command, plan string,
 ) error {
 	stdout, stderr, code, err := w.Terraform(ctx, command, "-no-color", "-input=false", plan)
 	if err != nil || code != 0 {

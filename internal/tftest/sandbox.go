@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package kafkatest
+package tftest
 
 import (
 	"bytes"
@@ -19,16 +19,16 @@ import (
 
 const module = "github.com/kafkastorage/terraform-provider-kafkastorage"
 
-// Workspace is a temporary folder in which the demo and the benchmark run Terraform. It has the configuration and the
+// Sandbox is a temporary folder in which the demo and the benchmark run Terraform. It has the configuration and the
 // provider's executable.
-type Workspace struct {
+type Sandbox struct {
 	Dir string
 	env []string
 }
 
-// NewWorkspace makes the folder; the caller removes Dir. The environment variables that steer Kafka, Terraform or the
+// NewSandbox makes the folder; the caller removes Dir. The environment variables that steer Kafka, Terraform or the
 // provider are replaced by env.
-func NewWorkspace(env ...string) (*Workspace, error) {
+func NewSandbox(env ...string) (*Sandbox, error) {
 	if _, err := exec.LookPath("terraform"); err != nil {
 		return nil, errors.New("terraform is not on PATH: make finds OpenTofu too, or builds one")
 	}
@@ -36,7 +36,7 @@ func NewWorkspace(env ...string) (*Workspace, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &Workspace{Dir: dir, env: slices.DeleteFunc(os.Environ(), func(setting string) bool {
+	w := &Sandbox{Dir: dir, env: slices.DeleteFunc(os.Environ(), func(setting string) bool {
 		return strings.HasPrefix(setting, "KAFKA") || strings.HasPrefix(setting, "TF_")
 	})}
 	config := filepath.Join(dir, "terraform.tfrc")
@@ -48,7 +48,7 @@ func NewWorkspace(env ...string) (*Workspace, error) {
 }
 
 // Provider is where Terraform looks for the provider's executable.
-func (w *Workspace) Provider() string {
+func (w *Sandbox) Provider() string {
 	name := filepath.Join(w.Dir, "terraform-provider-kafkastorage")
 	if runtime.GOOS == "windows" {
 		name += ".exe"
@@ -66,7 +66,7 @@ func BuildProvider(ctx context.Context, file string) error {
 }
 
 // Terraform runs one command to its end and returns its exit code, which is an error only where it is -1.
-func (w *Workspace) Terraform(ctx context.Context, args ...string) (stdout, stderr string, code int, err error) {
+func (w *Sandbox) Terraform(ctx context.Context, args ...string) (stdout, stderr string, code int, err error) {
 	command := exec.CommandContext(ctx, "terraform", args...)
 	command.Dir, command.Env = w.Dir, w.env
 	var out, failures bytes.Buffer
