@@ -137,10 +137,14 @@ func (segmentCountFunction) Definition(
 			"one that is being written.",
 		Parameters: []function.Parameter{
 			function.Int64Parameter{
-				Name: "retention_bytes", CustomType: tfvalue.WholeNumber{}, MarkdownDescription: "retention.bytes, 0 or more.",
+				Name:                "retention_bytes",
+				CustomType:          tfvalue.WholeNumber{},
+				MarkdownDescription: "retention.bytes, 0 or more.",
 			},
 			function.Int64Parameter{
-				Name: "segment_bytes", CustomType: tfvalue.WholeNumber{}, MarkdownDescription: "segment.bytes, 1 or more.",
+				Name:                "segment_bytes",
+				CustomType:          tfvalue.WholeNumber{},
+				MarkdownDescription: "segment.bytes, 1 or more.",
 			},
 		},
 		Return: function.Int64Return{},

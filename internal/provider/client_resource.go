@@ -60,7 +60,7 @@ func (r *clientResource[M, P]) ListResourceConfigSchema(
 }
 
 func (r *clientResource[M, P]) report(problems []problem.Problem) diag.Diagnostics {
-	return r.session.report(problems, path.Root)
+	return r.session.reporter.report(problems, path.Root)
 }
 
 // ModifyPlan checks a change.
@@ -85,13 +85,13 @@ func (r *clientResource[M, P]) ModifyPlan(
 	}
 	c, err := s.open(ctx)
 	if err != nil {
-		resp.Diagnostics.Append(s.unreachableOnce(err)...)
+		resp.Diagnostics.Append(s.reporter.unreachableOnce(err)...)
 		return
 	}
-	change.asks, change.isNew = !s.applies() && s.asksCluster(c), !replaced
+	change.asks, change.isNew = !s.applies() && s.validator.isEnabled(c), !replaced
 	problems := P(model).check(ctx, s, change)
 	if !change.asks {
-		problems = append(problems, s.notValidated(nil)...)
+		problems = append(problems, s.validator.notValidated(nil)...)
 	}
 	resp.Diagnostics.Append(r.report(problems)...)
 }
@@ -105,7 +105,7 @@ func (s *session) checkOwners(before, after []string) []problem.Problem {
 		isReplaced := s.clients.wasCreated(thing) // by one that is created first
 		if !isReplaced && s.clients.use(thing) {
 			hint := ""
-			if s.isFirst(title) {
+			if s.reporter.isFirst(title) {
 				hint = howToMove
 			}
 			return []problem.Problem{problem.Errorf("", title,
@@ -176,7 +176,7 @@ func (r *clientResource[M, P]) Read(ctx context.Context, req resource.ReadReques
 	if resp.Diagnostics.HasError() || s.settings.Unknown {
 		return
 	} else if s.client == nil {
-		resp.Diagnostics.Append(s.unreachableOnce(errNoServers)...)
+		resp.Diagnostics.Append(s.reporter.unreachableOnce(errNoServers)...)
 		return
 	}
 	for _, thing := range P(&state).owns() {
@@ -235,5 +235,5 @@ func (s *session) clientRefusal(err error, title, operation string) []problem.Pr
 	case errors.As(err, &answer):
 		return []problem.Problem{problem.Errorf("", title, "%s", quote(answer))}
 	}
-	return s.noAnswer(err)
+	return s.reporter.connectionFailure(err)
 }

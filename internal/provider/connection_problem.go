@@ -38,7 +38,11 @@ func connectionProblem(err error, settings providerconfig.Settings) problem.Prob
 	case errors.As(err, &failed):
 		text := failed.Cure
 		if failed.Setting != "" {
-			text += fmt.Sprintf("\nIn the provider block: %s%s.", failed.Setting, providerconfig.EnvironmentHint(failed.Setting))
+			text += fmt.Sprintf(
+				"\nIn the provider block: %s%s.",
+				failed.Setting,
+				providerconfig.EnvironmentHint(failed.Setting),
+			)
 		}
 		return problem.Errorf("", failed.Title,
 			"%s\n\nTried %s %s: %s", text, failed.Server, security(settings.Kafka), failed.Detail)

@@ -114,7 +114,8 @@ func TestConnection_InterruptEndsTheWait(t *testing.T) {
 		met <- struct{}{}
 		ignore(conn)
 	})
-	plan := tftest.NewWorkspace(t, providerBlock(server, "")+topic("t", 1, "")).Start("plan", "-no-color", "-input=false")
+	plan := tftest.NewWorkspace(t, providerBlock(server, "")+topic("t", 1, "")).
+		Start("plan", "-no-color", "-input=false")
 	select {
 	case <-met:
 	case <-plan.Done:
@@ -188,5 +189,6 @@ func runLoginExample(t *testing.T, text string) {
 			w.Env[name] = "a-secret"
 		}
 	}
-	w.Plan(tftest.Failure).Contains(t, "Error: Kafka server refuses connections", w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"])
+	w.Plan(tftest.Failure).
+		Contains(t, "Error: Kafka server refuses connections", w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"])
 }

@@ -44,7 +44,7 @@ func (s *session) openForReading(ctx context.Context) (*cluster, diag.Diagnostic
 	}
 	c, err := s.open(ctx)
 	if err != nil {
-		return nil, s.unreachable(err)
+		return nil, s.reporter.unreachable(err)
 	}
 	return c, nil
 }

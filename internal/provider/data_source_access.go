@@ -96,7 +96,7 @@ func (d *accessDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		return
 	}
 	all, problems := d.session.acls(ctx)
-	if resp.Diagnostics.Append(d.session.report(problems, path.Root)...); resp.Diagnostics.HasError() {
+	if resp.Diagnostics.Append(d.session.reporter.report(problems, path.Root)...); resp.Diagnostics.HasError() {
 		return
 	}
 	kind, name := access.Topics, model.Topic

@@ -209,25 +209,25 @@ func (d *reservedStorageDataSource) Read(
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	opened, problems := d.session.openAccounts(ctx, c)
+	opened, problems := d.session.limiter.openAccounts(ctx, c)
 	if opened == nil { // the disks tell nothing, so there is no limit
 		opened = &accounts{Cluster: &c.Cluster}
 	}
 	totals, diags := newTotals(c, *opened, model)
 	resp.Diagnostics.Append(diags...)
-	enforcement := d.session.enforcementOf(model.Enforce.ValueBool())
+	enforcement := d.session.limiter.enforcementOf(model.Enforce.ValueBool())
 	if opened.limit.Accounting != quota.Measured {
 		view := quota.Warn // where nothing can be refused, totals that are too low are worth a warning
 		if enforcement != quota.Off && opened.limit.Exists() && len(totals.Growing()) > 0 {
 			view = enforcement
 		}
-		problems = append(problems, d.session.checkView(ctx, c, view)...)
+		problems = append(problems, d.session.limiter.checkView(ctx, c, view)...)
 	}
 	if !hasError(problems) {
 		problems = append(problems, totals.check(enforcement)...)
 	}
 	resp.Diagnostics.Append(
-		d.session.report(problems, func(string) path.Path { return path.Root("planned_topics") })...)
+		d.session.reporter.report(problems, func(string) path.Path { return path.Root("planned_topics") })...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
@@ -372,7 +372,13 @@ func (t *totals) fill(model *reservedStorageModel) {
 	remoteBytes, _ := remote.Total()
 	final, _ := t.Final.Total()
 	live, peak := t.Total().Live, t.Peak()
-	model.LiveBytes, model.FinalBytes, model.PeakBytes = tfvalue.Number(live), tfvalue.Number(final), tfvalue.Number(peak)
+	model.LiveBytes, model.FinalBytes, model.PeakBytes = tfvalue.Number(
+		live,
+	), tfvalue.Number(
+		final,
+	), tfvalue.Number(
+		peak,
+	)
 	model.RemoteBytes = tfvalue.Number(remoteBytes)
 	model.CapacityBytes, model.LimitBytes = capacityAndLimit(t.Limit)
 	model.AvailableBytes, model.ReservedPercent = types.NumberNull(), types.NumberNull()

@@ -48,7 +48,11 @@ func timelineInputAttributes() map[string]schema.Attribute {
 		return schema.StringAttribute{Optional: true, MarkdownDescription: description}
 	}
 	whole := func(description string) schema.Int64Attribute {
-		return schema.Int64Attribute{CustomType: tfvalue.WholeNumber{}, Optional: true, MarkdownDescription: description}
+		return schema.Int64Attribute{
+			CustomType:          tfvalue.WholeNumber{},
+			Optional:            true,
+			MarkdownDescription: description,
+		}
 	}
 	return map[string]schema.Attribute{
 		"topic": text("A topic of the cluster. Its settings in force, its partitions, and the version and intervals " +

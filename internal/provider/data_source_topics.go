@@ -133,16 +133,20 @@ func (d *topicsDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	if d.session.hasChanged() { // what Terraform has put off until apply is to show what the apply has made
+	if d.session.reporter.hasChanged() { // what Terraform has put off until apply is to show what the apply has made
 		snapshot, err := d.session.client.Read(ctx)
 		if err != nil {
-			resp.Diagnostics.Append(d.session.unreachable(err)...)
+			resp.Diagnostics.Append(d.session.reporter.unreachable(err)...)
 			return
 		}
 		c = newCluster(d.session.settings, snapshot, kafka.Capabilities{})
 	}
 	names := filter.choose(c, c.snapshot.TopicNames())
-	model.Names, model.UnreadableTopics = tfvalue.Strings(names), tfvalue.Strings(filter.choose(c, c.snapshot.UnreadableNames()))
+	model.Names, model.UnreadableTopics = tfvalue.Strings(
+		names,
+	), tfvalue.Strings(
+		filter.choose(c, c.snapshot.UnreadableNames()),
+	)
 	model.Topics = make(map[string]foundTopicModel, len(names))
 	for _, name := range names {
 		topic := c.snapshot.Topics[name]

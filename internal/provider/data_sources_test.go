@@ -168,7 +168,8 @@ output "differences" {
   ]
 }
 `)
-	w.Plan(tftest.Changes).Contains(t, fmt.Sprintf("Plan: %d to import, 0 to add, 0 to change, 0 to destroy.", len(awkwardTopics)))
+	w.Plan(tftest.Changes).
+		Contains(t, fmt.Sprintf("Plan: %d to import, 0 to add, 0 to change, 0 to destroy.", len(awkwardTopics)))
 	if diff := cmp.Diff(map[string]any{"differences": []any{}}, w.Outputs()); diff != "" {
 		t.Errorf("two numbers for one topic:\n%s", diff)
 	}

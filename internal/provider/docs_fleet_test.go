@@ -43,7 +43,10 @@ func newFleet(t *testing.T, fake *kafkatest.Fake) fleet {
 	if err := os.MkdirAll(version, 0o700); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.Symlink(known(tftest.ProviderDir()), filepath.Join(version, runtime.GOOS+"_"+runtime.GOARCH)); err != nil {
+	if err := os.Symlink(
+		known(tftest.ProviderDir()),
+		filepath.Join(version, runtime.GOOS+"_"+runtime.GOARCH),
+	); err != nil {
 		t.Fatal(err)
 	}
 	rc := fmt.Appendf(nil, "provider_installation {\n  filesystem_mirror {\n    path = %q\n  }\n}\n", mirror)
@@ -116,7 +119,8 @@ func TestDocs_Fleet(t *testing.T) {
 	fake.CreateTopic(t, "shipping.labels", 1, nil)
 	f.step(tftest.Success, "Find drift")
 	alter(t, fake, "payments.booked", map[string]string{"retention.ms": "1000"})
-	f.step(tftest.Failure, "Find drift").Contains(t, `"payments.booked"] will be updated in-place`, "Plan: 0 to add, 1 to change")
+	f.step(tftest.Failure, "Find drift").
+		Contains(t, `"payments.booked"] will be updated in-place`, "Plan: 0 to add, 1 to change")
 }
 
 func TestDocs_FleetRefusals(t *testing.T) {

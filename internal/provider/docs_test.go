@@ -131,7 +131,12 @@ func runExample(t *testing.T, block string, others []string) {
 	if strings.HasPrefix(block, "import {") { // the topic is there as its resource describes it
 		writeExample(w, fake, declared)
 		w.Apply(tftest.Success)
-		w.MustRun(tftest.Success, "state", "rm", strings.TrimSpace(regexp.MustCompile(`to = (.*)`).FindStringSubmatch(block)[1]))
+		w.MustRun(
+			tftest.Success,
+			"state",
+			"rm",
+			strings.TrimSpace(regexp.MustCompile(`to = (.*)`).FindStringSubmatch(block)[1]),
+		)
 	} else if strings.HasPrefix(block, "removed {") {
 		writeExample(w, fake, declared)
 		w.Apply(tftest.Success)
@@ -272,7 +277,8 @@ func TestDocs_Policy(t *testing.T) {
 		{
 			`{"plan": %s}`, // HCP Terraform's
 			sized("a", 120) + sized("b", 60) + topic("unbounded", 1, `config = { "retention.bytes" = -1 }`) +
-				unknownUntilApply("later", "3") + "resource \"kafkastorage_topic\" \"unknown\" {\n  name = \"unknown\"\n" +
+				unknownUntilApply("later", "3") +
+				"resource \"kafkastorage_topic\" \"unknown\" {\n  name = \"unknown\"\n" +
 				"  partitions = terraform_data.later.output\n}\n",
 			// For a, 60 GiB and the indexes of 60 segments; for b, 61 GiB and the indexes of 61 segments
 			`kafkastorage_topic.unbounded has no size limit: set retention.bytes

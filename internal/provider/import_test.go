@@ -75,7 +75,8 @@ func TestImport_GeneratedConfigurationPlansClean(t *testing.T) {
 	plan.Contains(t, "1 to import, 0 to add, 0 to change")
 	w.Write(blocks.String())
 	summary := fmt.Sprintf("%d to import, 0 to add, 0 to change, 0 to destroy", len(awkwardTopics))
-	w.MustRun(tftest.Success, "plan", "-no-color", "-input=false", "-generate-config-out=generated.tf").Contains(t, summary)
+	w.MustRun(tftest.Success, "plan", "-no-color", "-input=false", "-generate-config-out=generated.tf").
+		Contains(t, summary)
 	generated, err := os.ReadFile(filepath.Join(w.Dir, "generated.tf"))
 	if err != nil {
 		t.Fatal(err)
@@ -95,7 +96,8 @@ func TestTopicEmptyConfigAfterImport(t *testing.T) {
 	fake.CreateTopic(t, "t", 2, nil)
 	w := tftest.WithProvider(t, plainKafka(fake))
 	w.Write(topic("t", 2, "config = {}"))
-	w.MustRun(tftest.Failure, "import", "-no-color", "-input=false", topicT, "absent").Contains(t, titleImport, `"absent"`)
+	w.MustRun(tftest.Failure, "import", "-no-color", "-input=false", topicT, "absent").
+		Contains(t, titleImport, `"absent"`)
 	w.MustRun(tftest.Failure, "import", "-no-color", "-input=false", topicT, "").Contains(t, titleImport)
 	importTopic(w, "t")
 	fake.ForgetRequests()

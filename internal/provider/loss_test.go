@@ -38,7 +38,8 @@ func TestLoss_AsksOnlyWhatItNeeds(t *testing.T) {
 		{configured(`"retention.ms" = 604800001`), 2, 0, ""},
 		{configured(`"retention.ms" = 90000000`), 2, 3, "up to 75.0 MiB of it"},
 		{configured(`"retention.ms" = 90000000, "remote.storage.enable" = true, "local.retention.ms" = -1`), 1, 0, ""},
-		{unknownUntilApply("l", "1") + configured(`"retention.ms" = terraform_data.l.output`), 2, 0, "Records may be deleted"},
+		{unknownUntilApply("l", "1") +
+			configured(`"retention.ms" = terraform_data.l.output`), 2, 0, "Records may be deleted"},
 		{"", 2, 0, titleDeletesData},
 	} {
 		w.Write(tt.configuration)

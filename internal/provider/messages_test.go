@@ -5,19 +5,12 @@ package provider
 
 import (
 	"context"
-	"fmt"
-	"strings"
 	"testing"
-
-	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -38,17 +31,17 @@ func TestMessages_OfTheCluster(t *testing.T) {
 			settings,
 		),
 	)
-	s := &session{settings: settings, told: map[string]bool{}, topics: newNameUse(), tiers: newNameUse()}
-	s.checkNames(s.topics, "topic", "orders", "orders")
-	all = append(all, s.checkNames(s.topics, "topic", "", "orders")...)
-	all = append(all, s.checkNames(s.topics, "topic", "", "orders")...)
+	s := testSession(t, settings)
+	s.guard.checkNames(s.topics, "topic", "orders", "orders")
+	all = append(all, s.guard.checkNames(s.topics, "topic", "", "orders")...)
+	all = append(all, s.guard.checkNames(s.topics, "topic", "", "orders")...)
 	all = append(all, planAgain("orders", `now has "retention.ms" = "7"`)...)
-	all = append(all, s.checkCollision("shop.orders")...)
-	all = append(all, s.checkCollision("shop_orders")...)
-	all = append(all, s.notValidated(nil)...)
+	all = append(all, s.guard.checkCollision("shop.orders")...)
+	all = append(all, s.guard.checkCollision("shop_orders")...)
+	all = append(all, s.validator.notValidated(nil)...)
 	all = append(all, topicExists("orders", ""))
 	inCluster := &cluster{snapshot: &kafka.Snapshot{ClusterID: "oAf8cTdN30lwtb4v13Sv9w"}}
-	all = append(all, s.notInState(inCluster, "orders")...)
+	all = append(all, s.guard.notInState(inCluster, "orders")...)
 	all = append(
 		all,
 		(planned{topicKeys: []string{"local.retention.ms"}, tierKeys: []string{"local.retention.ms"}}).checkOwner(
@@ -67,40 +60,19 @@ func TestMessages_OfTheCluster(t *testing.T) {
 		&kafka.Error{Request: "IncrementalAlterConfigs", Code: "INVALID_CONFIG", Message: "flush.ms must be 6."},
 		&kafka.Error{Request: "AlterPartitionReassignments", Code: "INVALID_REPLICA_ASSIGNMENT", Message: "Broker 3."},
 	} {
-		all = append(all, s.refusal(err, "change", "orders", sent))
+		all = append(all, s.reporter.rejection(err, "change", "orders", sent))
 	}
-	s.settings.Quota = quota.Settings{Accounting: quota.Measured, Enforcement: quota.Error}
-	all = append(all, s.notChecked(types.StringUnknown())...)
-	all = append(all, s.checkDisks(quota.Disks{}, nil)...)
-	all = append(all, s.checkDisks(quota.Disks{Brokers: map[int64]quota.Disk{1: {}}, Silent: []int64{2, 3}}, nil)...)
-	all = append(all, s.checkDisks(quota.Disks{}, context.DeadlineExceeded)...)
-	s.settings.Platform = reservation.ApsaraMQ
-	all = append(all, s.checkDisks(quota.Disks{}, context.DeadlineExceeded)...)
 	kafkatest.Messages(t, "The cluster and its answers", all)
 }
 
-// Sizes drift, so an apply that has begun is not refused for them. But a topic whose settings were not known at plan
-// is checked here first, so it does not pass in silence.
-func TestMeasured_OnlyWarnsAfterTheFirstWrite(t *testing.T) {
-	t.Parallel()
-	limits := quota.Settings{Accounting: quota.Measured, Enforcement: quota.Error, LimitPercent: 85}
-	s := &session{settings: providerconfig.Settings{Quota: limits}, told: map[string]bool{}, topics: newNameUse()}
-	full := quota.Disks{Brokers: map[int64]quota.Disk{1: {TotalBytes: 100, UsedBytes: 100}}}
-	measured, limit := (&plan.Cluster{}).Measure(full, nil, limits)
-	s.accounts = &accounts{Cluster: measured, limit: limit, ledger: quota.NewLedger(limit, nil)}
-	topic := []plan.State{{Settings: topicconfig.Settings{"retention.ms": "-1"}, BytesPerSecond: 1}}
-	for _, severity := range []problem.Severity{problem.Error, problem.Warning} {
-		_, problems := s.book(t.Context(), &cluster{}, "b", topic)
-		if len(problems) != 1 || problems[0].Severity != severity {
-			t.Errorf("want severity %d: %+v", severity, problems)
-		}
-		refused := severity == problem.Error
-		if strings.Contains(fmt.Sprint(problems), "To apply anyway") != refused {
-			t.Errorf("refused %v: %+v", refused, problems)
-		}
-		s.changed(t.Context(), "created", "a")
+func testSession(t *testing.T, settings providerconfig.Settings) *session {
+	t.Helper()
+	s, err := newSession(settings, "test", false)
+	if err != nil {
+		t.Fatal(err)
 	}
-	if got := s.enforcementOf(true); got != quota.Off {
-		t.Errorf("the data source: %s", got)
+	if s.client != nil {
+		t.Cleanup(s.client.Close)
 	}
+	return s
 }

@@ -10,8 +10,6 @@ import (
 	"sync"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
-
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 )
 
 // nameUse knows which topics the calls of this process keep, leave and take. A provider never learns the addresses of
@@ -92,66 +90,4 @@ func (n *nameUse) keeps(name string, diags *diag.Diagnostics) bool {
 	diags.AddWarning("Topic was kept", fmt.Sprintf("%q now belongs to another resource of this apply, so nothing of "+
 		"it was deleted.", name))
 	return true
-}
-
-// checkNames refuses a plan in which one resource leaves a name and another takes it. before and after are the names
-// that one resource has and gets; "" is none. what is the resource, in words.
-func (s *session) checkNames(n *nameUse, what, before, after string) []problem.Problem {
-	if after == "" && (n.wasCreated(before) || s.client != nil && !s.client.Exists(before)) {
-		return nil // the new resource has the topic already, or it is gone
-	}
-	if before == after {
-		after = ""
-	}
-	for _, name := range []string{before, after} {
-		if name != "" && n.use(name) {
-			return s.usedTwice(what, name)
-		}
-	}
-	return nil
-}
-
-const howToMove = "\n  moved {\n    from = OLD_ADDRESS\n    to   = NEW_ADDRESS\n  }\n" +
-	"If elements of a list moved up, or two resources changed places, use terraform state mv.\n" +
-	"To destroy everything: terraform destroy -refresh=false"
-
-// usedTwice is a name that would have two resources.
-func (s *session) usedTwice(what, name string) []problem.Problem {
-	found := problem.Errorf("name", "Topic is planned at two addresses",
-		"One resource could delete the %s %q, which another one keeps.\n"+
-			"If its block, module or key was renamed, add a moved block and plan again.", what, name)
-	if s.isFirst(found.Title) {
-		found.Detail += howToMove
-	}
-	return []problem.Problem{found}
-}
-
-// checkNew refuses to take over a topic that exists and is not this resource's: without adopt_existing, and always
-// where the resource leaves another topic for it.
-func (s *session) checkNew(before, after string) []problem.Problem {
-	if after == "" || after == before || s.client == nil || !s.client.Exists(after) {
-		return nil
-	}
-	if before != "" {
-		return s.usedTwice("topic", after)
-	}
-	if s.settings.AdoptExisting || s.applies() || s.topics.wasRead(after) { // a tainted topic has been read
-		return nil
-	}
-	found := topicExists(after, "")
-	if !s.isFirst(found.Title) {
-		found.Detail = fmt.Sprintf("%q is in the cluster too. If its block, module or key was renamed, it needs a "+
-			"moved block.", after)
-	}
-	return []problem.Problem{found}
-}
-
-// topicExists is the creation of what is there already. more is another way to get there, with its cure.
-func topicExists(name, more string) problem.Problem {
-	return problem.Errorf("name", "Topic exists already",
-		"%q is in the cluster, and not in the state. If\n%s"+
-			"  its block, module or key was renamed: add a moved block.\n"+
-			"  an apply was interrupted: KAFKASTORAGE_ADOPT_EXISTING=true terraform apply\n"+
-			"  it was made elsewhere: import it.\n    import {\n      to = ADDRESS\n      id = %[1]q\n    }\n"+
-			"Only destroying? Use terraform destroy -refresh=false, and this topic stays.", name, more)
 }

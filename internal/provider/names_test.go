@@ -290,6 +290,7 @@ resource "terraform_data" "after" {
   }
 }
 `)
-	w.Apply(tftest.Failure, "-replace="+topicT).Contains(t, "remove create_before_destroy, here or in a resource that refers to it")
+	w.Apply(tftest.Failure, "-replace="+topicT).
+		Contains(t, "remove create_before_destroy, here or in a resource that refers to it")
 	w.Plan(tftest.NoChanges)
 }

@@ -5,167 +5,156 @@ package provider
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/path"
+	"github.com/hashicorp/terraform-plugin-log/tflog"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
+
+// reporter turns problems into diagnostics. It remembers what it has reported and what this process has changed, so
+// that one cause gets one full message and a failed apply says how far it got.
+type reporter struct {
+	session *session
+
+	mu      sync.Mutex
+	changes []string // such as `created "orders"`
+	told    map[string]bool
+}
 
 // report turns problems into diagnostics: the errors, or the warnings where there is no error. attribute finds where a
 // setting or attribute is in the resource at hand. Errors also say what this run has changed already.
-func (s *session) report(problems []problem.Problem, attribute func(at string) path.Path) diag.Diagnostics {
-	refused := hasError(problems)
-	var diags diag.Diagnostics
+func (r *reporter) report(problems []problem.Problem, attribute func(at string) path.Path) diag.Diagnostics {
+	failed := hasError(problems)
+	showsAdvice := r.session.settings.Advice && !r.session.applies() // an apply would repeat the plan's advice
+
+	var shown []problem.Problem
 	for _, p := range problems {
 		switch {
-		case p.Severity == problem.Error && p.At == "":
-			diags.AddError(p.Title, p.Detail+s.changesSoFar())
 		case p.Severity == problem.Error:
-			diags.AddAttributeError(attribute(p.At), p.Title, p.Detail+s.changesSoFar())
-		case refused, p.Severity == problem.Advice && (!s.settings.Advice || s.applies()): // the plan has given it
-		case p.At == "":
-			diags.AddWarning(p.Title, p.Detail)
-		default:
-			diags.AddAttributeWarning(attribute(p.At), p.Title, p.Detail)
+			p.Detail += r.changesSoFar()
+		case failed, p.Severity == problem.Advice && !showsAdvice:
+			continue
 		}
+		shown = append(shown, p)
+	}
+	return diagnostics(shown, attribute)
+}
+
+// diagnostics converts problems unchanged. It needs no session, so it also works during validation.
+func diagnostics(problems []problem.Problem, attribute func(at string) path.Path) diag.Diagnostics {
+	var diags diag.Diagnostics
+	for _, p := range problems {
+		var d diag.Diagnostic = diag.NewWarningDiagnostic(p.Title, p.Detail)
+		if p.Severity == problem.Error {
+			d = diag.NewErrorDiagnostic(p.Title, p.Detail)
+		}
+		if p.At != "" {
+			d = diag.WithPath(attribute(p.At), d)
+		}
+		diags.Append(d)
 	}
 	return diags
 }
 
 // changesSoFar is what this run has done before it failed.
-func (s *session) changesSoFar() string {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+func (r *reporter) changesSoFar() string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	const shown = 3
 	more := ""
-	if len(s.changes) == 0 {
+	if len(r.changes) == 0 {
 		return ""
-	} else if len(s.changes) > shown {
-		more = fmt.Sprintf(" and %d more", len(s.changes)-shown)
+	} else if len(r.changes) > shown {
+		more = fmt.Sprintf(" and %d more", len(r.changes)-shown)
 	}
 	return fmt.Sprintf(
 		"\nThis run has already %s%s. Apply again to continue.",
-		strings.Join(s.changes[:min(shown, len(s.changes))], ", "),
+		strings.Join(r.changes[:min(shown, len(r.changes))], ", "),
 		more,
 	)
 }
 
 // unreachable explains why the cluster cannot be used: once in full, then in a line, because hundreds of copies would
 // hide the cause.
-func (s *session) unreachable(err error) diag.Diagnostics {
-	return s.report(s.noAnswer(err), topicAttribute)
+func (r *reporter) unreachable(err error) diag.Diagnostics {
+	return r.report(r.connectionFailure(err), topicAttribute)
 }
 
 // unreachableOnce is the same for refreshing and planning a resource, where one error ends the run.
-func (s *session) unreachableOnce(err error) diag.Diagnostics {
-	if found := connectionProblem(err, s.settings); s.isFirst(found.Title) {
-		return s.report([]problem.Problem{found}, topicAttribute)
+func (r *reporter) unreachableOnce(err error) diag.Diagnostics {
+	if found := connectionProblem(err, r.session.settings); r.isFirst(found.Title) {
+		return r.report([]problem.Problem{found}, topicAttribute)
 	}
 	return nil
 }
 
-func (s *session) noAnswer(err error) []problem.Problem {
-	found := connectionProblem(err, s.settings)
-	if !s.isFirst(found.Title) {
+func (r *reporter) connectionFailure(err error) []problem.Problem {
+	found := connectionProblem(err, r.session.settings)
+	if !r.isFirst(found.Title) {
 		found.Detail = "See the first error of this run."
 	}
 	return []problem.Problem{found}
 }
 
-// refusal is what the cluster answered to a write, or to its validate-only form.
-func (s *session) refusal(err error, verb, topic string, sent topicconfig.Change) problem.Problem {
-	var (
-		answer     *kafka.Error
-		silent     *kafka.UnreachableError
-		lost       *kafka.NotKeptError
-		moving     *kafka.MovingError
-		unfinished *kafka.UnfinishedError
-		created    *kafka.NotVisibleError
-	)
-	found := problem.Problem{Title: "Kafka refused to " + verb + " the topic", Detail: sentence(err)}
-	switch {
-	case errors.As(err, &created):
-		found.Title = "Topic was created and not read yet"
-		found.Detail = strings.TrimSpace(fmt.Sprintf("%q exists and is in the state. Plan again to see what it "+
-			"has.\n%s", topic, s.settings.MissingPermission(err)))
-	case errors.As(err, &moving):
-		found.At, found.Title = "replication_factor", "Topic is already being reassigned"
-		found.Detail += "\nWait until that has finished, then apply again."
-	case errors.As(err, &unfinished):
-		found.At, found.Title = "replication_factor", "Replicas are still being moved"
-		found.Detail += "\nThe cluster continues. Apply again to wait for the rest, with a longer timeouts.update " +
-			"if there is much to copy.\nIf nothing is copied, the brokers' logs say why: a segment.bytes below the " +
-			"largest message, for example."
-	case kafka.IsTopicExists(err):
-		found = topicExists(topic, "  this apply replaces it: remove create_before_destroy, here or in a resource "+
-			"that refers to it.\n")
-	case errors.As(err, &lost):
-		found.At, found.Title = lost.Key, "The cluster did not keep what was written"
-		found.Detail = fmt.Sprintf("%v.\nThe service overrides this setting: remove it, or set it to the value that "+
-			"the cluster has.", lost)
-	case kafka.IsThrottled(err):
-		found.Title = "Kafka's quota for changes is used up"
-		found.Detail = fmt.Sprintf("%q was not sent in time, because controller_mutation_rate limits how fast "+
-			"topics may change. Apply again to continue.\nTo wait longer, raise timeouts or lower -parallelism.", topic)
-	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &silent), kafka.IsUndecided(err):
-		found.Title = "Kafka did not " + verb + " the topic in time"
-		found.Detail = fmt.Sprintf("%q: %s\nIt may still do so. Plan again to see what the cluster has.",
-			topic, sentence(err))
-	case !errors.As(err, &answer): // the client's own words
-	case kafka.IsAuthorization(err):
-		found.Title = "Not authorized to " + verb + " the topic"
-		found.Detail = fmt.Sprintf("%q: %s\n%s", topic, quote(answer), s.settings.MissingPermission(err))
-	case kafka.IsPolicyViolation(err):
-		found.At, found.Title = about(answer, sent), "The cluster's policy refuses this topic"
-		found.Detail = fmt.Sprintf("%q: %s", topic, quote(answer))
-	default:
-		found.At, found.Detail = about(answer, sent), fmt.Sprintf("%q: %s", topic, quote(answer))
-		if answer.Code == "INVALID_REPLICA_ASSIGNMENT" { // KIP-1066, from Kafka 4.3 on
-			found.Detail += "\nA broker may be cordoned: apply again when it takes replicas."
-		}
-	}
-	return found
-}
-
-// quote is the cluster's answer with Kafka's name of the error, which people search for.
-func quote(answer *kafka.Error) string {
-	return fmt.Sprintf("%s (%s).", strings.TrimRight(answer.Message, ". "), answer.Code)
-}
-
-// sentence ends an error's text with one full stop: brokers' words often have one.
-func sentence(err error) string {
-	return strings.TrimRight(err.Error(), ". ") + "."
-}
-
-// about is the attribute or setting that an answer speaks of.
-func about(answer *kafka.Error, sent topicconfig.Change) string {
-	switch answer.Code {
-	case "INVALID_PARTITIONS":
-		return "partitions"
-	case "INVALID_REPLICATION_FACTOR", "INVALID_REPLICA_ASSIGNMENT":
-		return "replication_factor"
-	}
-	keys := sent.Set.Keys()
-	slices.SortFunc(keys, func(a, b string) int { return len(b) - len(a) }) // local.retention.ms before retention.ms
-	for _, key := range keys {
-		if strings.Contains(answer.Message, key) {
-			return key
-		}
-	}
-	if answer.Code == "INVALID_CONFIG" {
-		return "config"
-	}
-	return "name"
-}
-
 // hasError says that one of the problems refuses the change.
 func hasError(problems []problem.Problem) bool {
 	return slices.ContainsFunc(problems, func(p problem.Problem) bool { return p.Severity == problem.Error })
+}
+
+// recordChange notes what this process has done to a topic or user, for the message of a later failure.
+func (r *reporter) recordChange(ctx context.Context, what, name string) {
+	tflog.Info(ctx, "Cluster changed", map[string]any{"change": what, "name": name})
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.changes = append(r.changes, fmt.Sprintf("%s %q", what, name))
+}
+
+// hasChanged says that this process has changed the cluster, so that its first reading is out of date.
+func (r *reporter) hasChanged() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return len(r.changes) > 0
+}
+
+// isFirst says that something which concerns the whole cluster has not been told yet by this process.
+func (r *reporter) isFirst(title string) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	told := r.told[title]
+	r.told[title] = true
+	return !told
+}
+
+// unreadable is a topic that cannot be read, which never means that it is gone.
+func (r *reporter) unreadable(name string, err error) diag.Diagnostic {
+	return diag.NewErrorDiagnostic(
+		"Topic cannot be read",
+		strings.TrimSpace(fmt.Sprintf("%q: %s\n%s", name, sentence(err), r.session.settings.MissingPermission(err))),
+	)
+}
+
+// shortenRepeats shortens what concerns the whole cluster and has been told already: an error to a line, a warning to
+// nothing.
+func (r *reporter) shortenRepeats(problems []problem.Problem) []problem.Problem {
+	if len(problems) == 0 || r.isFirst(fmt.Sprint(problems[0].Title, problems[0].Severity)) {
+		return problems
+	} else if !hasError(problems) {
+		return nil
+	}
+	problems[0].Detail = "See the first error with this title."
+	return problems
+}
+
+// onlyFirst are problems that concern the whole cluster, unless they have been told: one error ends a plan.
+func (r *reporter) onlyFirst(problems []problem.Problem) []problem.Problem {
+	if len(problems) > 0 && r.isFirst(problems[0].Title) {
+		return problems
+	}
+	return nil
 }

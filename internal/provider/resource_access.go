@@ -134,7 +134,8 @@ func (r *accessResource) ValidateConfig(
 	if !config.Host.IsUnknown() && !config.Host.IsNull() {
 		problems = append(problems, access.CheckHost(config.Host.ValueString())...)
 	}
-	resp.Diagnostics.Append(new(session).report(problems, path.Root)...) // Terraform validates without a provider
+	resp.Diagnostics.Append(
+		diagnostics(problems, path.Root)...) // Terraform validates without a provider
 }
 
 // ModifyPlan checks a change, and shows no difference between lists that mean the same.
@@ -196,7 +197,7 @@ func (m *accessModel) find(ctx context.Context, s *session) (found []accessModel
 		return found, problems
 	}
 	if all == nil {
-		return []accessModel{*m}, s.onlyFirst(problems) // what cannot be read is not gone
+		return []accessModel{*m}, s.reporter.onlyFirst(problems) // what cannot be read is not gone
 	}
 	shown := all[m.whom()]
 	if !m.Exclusive.ValueBool() {
@@ -239,7 +240,7 @@ func newAccessChange(all access.All, state, config *accessModel) accessChange {
 func (m *accessModel) write(ctx context.Context, s *session, change clientChange[accessModel]) []problem.Problem {
 	all, problems := s.acls(ctx)
 	if all == nil {
-		return s.shortenRepeats(problems)
+		return s.reporter.shortenRepeats(problems)
 	}
 	sent := newAccessChange(all, change.state, m)
 	if m != nil {
@@ -258,6 +259,6 @@ func (m *accessModel) write(ctx context.Context, s *session, change clientChange
 	if err := s.access.Change(ctx, sent.add, sent.take); err != nil {
 		return s.accessRefusal(err)
 	}
-	s.changed(ctx, "changed the access of", cmp.Or(m, change.state).Principal.ValueString())
+	s.reporter.recordChange(ctx, "changed the access of", cmp.Or(m, change.state).Principal.ValueString())
 	return nil
 }

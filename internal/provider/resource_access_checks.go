@@ -47,26 +47,18 @@ func (s *session) acls(ctx context.Context) (access.All, []problem.Problem) {
 	return nil, s.clientRefusal(err, "ACLs cannot be read", "Describe")
 }
 
-// onlyFirst are problems that concern the whole cluster, unless they have been told: one error ends a plan.
-func (s *session) onlyFirst(problems []problem.Problem) []problem.Problem {
-	if len(problems) > 0 && s.isFirst(problems[0].Title) {
-		return problems
-	}
-	return nil
-}
-
 // check is every rule that needs the cluster.
 func (m *accessModel) check(ctx context.Context, s *session, asked clientChange[accessModel]) []problem.Problem {
 	all, problems := s.acls(ctx)
 	if all == nil {
-		return s.onlyFirst(problems)
+		return s.reporter.onlyFirst(problems)
 	}
 	change := newAccessChange(all, asked.state, m)
 	if m != nil && m.owns() == nil || len(change.add)+len(change.take) == 0 {
 		return nil
 	}
 	if problems := s.checkAlter(ctx, asked.asks, titleMayNotChange); problems != nil {
-		return s.onlyFirst(problems)
+		return s.reporter.onlyFirst(problems)
 	}
 	problems = append(access.CheckMeaning(change.add), s.checkOwnRight(ctx, all, change)...)
 	if len(change.others) > 0 && !s.settings.AdoptExisting {
@@ -78,9 +70,11 @@ func (m *accessModel) check(ctx context.Context, s *session, asked clientChange[
 			"To keep them, list them too:%s", someOf(change.others.Sorted())))
 	}
 	if login := s.settings.Kafka.SASL; login != nil && login.Mechanism == kafka.AWSIAM {
-		problems = append(problems, s.onlyFirst([]problem.Problem{problem.Warnf("", "ACLs do not bind IAM identities",
-			"They are for clients that log in with TLS or SCRAM. What an IAM identity may do is in "+
-				"its IAM policy.")})...)
+		problems = append(
+			problems,
+			s.reporter.onlyFirst([]problem.Problem{problem.Warnf("", "ACLs do not bind IAM identities",
+				"They are for clients that log in with TLS or SCRAM. What an IAM identity may do is in "+
+					"its IAM policy.")})...)
 	}
 	return append(problems, s.checkFirst(ctx, all, change.add)...)
 }
@@ -108,7 +102,7 @@ func (s *session) checkFirst(ctx context.Context, all access.All, added access.S
 	snapshot, err := s.client.Snapshot(ctx)
 	isOpen, also := s.access.IsOpen(ctx)
 	if err = cmp.Or(err, also); err != nil {
-		return s.noAnswer(err)
+		return s.reporter.connectionFailure(err)
 	} else if !isOpen {
 		return nil
 	}
@@ -136,7 +130,7 @@ func (s *session) checkOwnRight(ctx context.Context, all access.All, change acce
 	}
 	isOpen, err := s.access.IsOpen(ctx)
 	if err != nil {
-		return s.noAnswer(err)
+		return s.reporter.connectionFailure(err)
 	}
 	before := all.Covering(access.Cluster, "")
 	after := s.access.take(taken, before).And(added)

@@ -121,7 +121,8 @@ func TestRealAccess_NeedsTheRightsOfTheGuide(t *testing.T) {
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 	w.Write(accessOf("t", "User:x", `topics = { read = ["x"] }`))
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Without(grants, grants[0], "Alter", "Describe")...)
-	w.Plan(tftest.Failure).Contains(t, "ACLs cannot be changed", "--allow-principal User:writer --operation Alter --cluster")
+	w.Plan(tftest.Failure).
+		Contains(t, "ACLs cannot be changed", "--allow-principal User:writer --operation Alter --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Without(grants, grants[0], "Alter")...)
 	w.Plan(tftest.Failure).Contains(t, "ACLs cannot be read", "--operation Describe --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, grants...)

@@ -199,7 +199,8 @@ func TestAccessList_FindsWhatCanBeImported(t *testing.T) {
 	}
 	w.Plan(tftest.NoChanges)
 	w.MustRun(tftest.Success, "state", "rm", "kafkastorage_access.a")
-	w.MustRun(tftest.Failure, "import", "-no-color", "kafkastorage_access.a", "User:nobody").Contains(t, "Access to import was not found")
+	w.MustRun(tftest.Failure, "import", "-no-color", "kafkastorage_access.a", "User:nobody").
+		Contains(t, "Access to import was not found")
 }
 
 // The module of the guide works, for applications that share a topic and for one that has none.

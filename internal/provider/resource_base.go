@@ -85,7 +85,7 @@ func (r *resourceBase) importState(
 	}
 	c, err := r.session.open(ctx)
 	if err != nil {
-		resp.Diagnostics.Append(r.session.unreachable(err)...)
+		resp.Diagnostics.Append(r.session.reporter.unreachable(err)...)
 	}
 	if resp.Diagnostics.HasError() {
 		return
@@ -147,4 +147,24 @@ func validateName(at path.Path, name types.String) diag.Diagnostics {
 		return diag.Diagnostics{diag.NewAttributeErrorDiagnostic(at, "Invalid topic name", err.Error()+".")}
 	}
 	return nil
+}
+
+// secondCallOfReplacement tells the creation that follows a deletion in a replacement from any other. Terraform plans a
+// replacement twice, first over the prior state, and hands what the first call leaves in the private data to the
+// second.
+func secondCallOfReplacement(
+	ctx context.Context,
+	req resource.ModifyPlanRequest,
+	resp *resource.ModifyPlanResponse,
+) bool {
+	const key = "planned"
+	mark, _ := req.Private.GetKey(ctx, key)
+	if !req.State.Raw.IsNull() && !req.Plan.Raw.IsNull() {
+		resp.Diagnostics.Append(resp.Private.SetKey(ctx, key, []byte("true"))...)
+		return false
+	}
+	if mark != nil {
+		resp.Diagnostics.Append(resp.Private.SetKey(ctx, key, nil)...)
+	}
+	return mark != nil && req.State.Raw.IsNull() // an update leaves its mark in the state
 }

@@ -254,7 +254,7 @@ func (m *quotaModel) write(ctx context.Context, s *session, change clientChange[
 		return s.clientRefusal(err, titleQuotaRefused, "AlterConfigs")
 	}
 	for entity := range sent {
-		s.changed(ctx, "changed the quota of", entity.String())
+		s.reporter.recordChange(ctx, "changed the quota of", entity.String())
 	}
 	return nil
 }

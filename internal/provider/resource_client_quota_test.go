@@ -74,7 +74,15 @@ func TestClientQuota_Refusals(t *testing.T) {
 	w.Apply(tftest.Success)
 	other := clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 2000")
 	w.ExpectError(other, titleQuotaExists, "1000", "adopt_existing")
-	w.Write(unknownUntilApply("l", "2000") + clientQuota("a", "user = \"orders\"\n  producer_byte_rate = terraform_data.l.output"))
+	w.Write(
+		unknownUntilApply(
+			"l",
+			"2000",
+		) + clientQuota(
+			"a",
+			"user = \"orders\"\n  producer_byte_rate = terraform_data.l.output",
+		),
+	)
 	w.Apply(tftest.Failure).Contains(t, titleQuotaExists)
 	w.Converge(a) // the same value is taken over
 
@@ -113,7 +121,8 @@ func TestClientQuota_Import(t *testing.T) {
 		w.Plan(tftest.NoChanges)
 	}
 	w.MustRun(tftest.Success, "state", "rm", "kafkastorage_client_quota.a")
-	w.MustRun(tftest.Failure, "import", "-no-color", "kafkastorage_client_quota.a", "orders").Contains(t, "Invalid import id")
+	w.MustRun(tftest.Failure, "import", "-no-color", "kafkastorage_client_quota.a", "orders").
+		Contains(t, "Invalid import id")
 }
 
 // A list block finds all credentials and all client quotas, each with what an import of it needs.

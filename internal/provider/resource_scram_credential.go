@@ -180,7 +180,7 @@ func (m *scramModel) check(ctx context.Context, s *session, change clientChange[
 		return usersElsewhere()
 	}
 	if problems := s.checkAlter(ctx, change.asks, titleNotChanged); problems != nil || m == nil {
-		return s.onlyFirst(problems)
+		return s.reporter.onlyFirst(problems)
 	} else if problems := change.given.checkPassword(); problems != nil {
 		return problems
 	}
@@ -237,7 +237,7 @@ func (m *scramModel) write(ctx context.Context, s *session, change clientChange[
 		if err := s.client.SetCredential(ctx, m.credential(), change.given.password().ValueString()); err != nil {
 			return s.userRefusal(err, titleNotChanged, "Alter")
 		}
-		s.changed(ctx, "set the password of", m.Username.ValueString())
+		s.reporter.recordChange(ctx, "set the password of", m.Username.ValueString())
 	}
 	if change.state == nil || m != nil && m.String() == change.state.String() ||
 		s.clients.beginDelete(change.state.String()) { // another resource has set it meanwhile
@@ -246,7 +246,7 @@ func (m *scramModel) write(ctx context.Context, s *session, change clientChange[
 	if err := s.client.DeleteCredential(ctx, change.state.credential()); err != nil {
 		return s.userRefusal(err, titleNotChanged, "Alter")
 	}
-	s.changed(ctx, "deleted the password of", change.state.Username.ValueString())
+	s.reporter.recordChange(ctx, "deleted the password of", change.state.Username.ValueString())
 	return nil
 }
 

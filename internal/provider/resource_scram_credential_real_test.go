@@ -88,12 +88,14 @@ func TestRealScramCredential_MissingRights(t *testing.T) {
 	quota := clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1000")
 	w.ExpectError(quota, "Kafka refuses the client quota", "--operation AlterConfigs --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"Alter", "AlterConfigs"}})
-	w.ExpectError(clientQuota("a", "ip = \"10.0.0.0/8\"\n  connection_creation_rate = 1"), "Kafka refuses the client quota").
+	w.ExpectError(clientQuota("a", "ip = \"10.0.0.0/8\"\n  connection_creation_rate = 1"),
+		"Kafka refuses the client quota").
 		Omits(t, "client library")
 	w.ExpectError(clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 0.5"), "Kafka refuses the client quota")
 	w.Converge(quota + user("a", "orders", "512", written("first", 1)))
 	c.SetGrants(t, kafkatest.UserWriter)
-	w.Plan(tftest.Failure).Contains(t, "Users cannot be read", "Client quotas cannot be read", "--operation DescribeConfigs --cluster")
+	w.Plan(tftest.Failure).
+		Contains(t, "Users cannot be read", "Client quotas cannot be read", "--operation DescribeConfigs --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"Alter", "AlterConfigs"}})
 	w.Destroy(tftest.Success)
 }

@@ -38,7 +38,11 @@ func init() {
 func onWriteOnly(t *testing.T, head string) *tftest.Workspace {
 	t.Helper()
 	w := tftest.WithProvider(t, head)
-	if version := w.MustRun(tftest.Success, "version").Text; regexp.MustCompile(`Terraform v1\.([89]|10)\.`).MatchString(version) {
+	if version := w.MustRun(
+		tftest.Success,
+		"version",
+	).Text; regexp.MustCompile(`Terraform v1\.([89]|10)\.`).
+		MatchString(version) {
 		t.Skip("password_wo needs Terraform 1.11")
 	}
 	return w

@@ -64,7 +64,7 @@ func (r *tieredStorageResource) ModifyPlan(
 		return // terraform validate
 	}
 	refuses := func(problems []problem.Problem) bool {
-		resp.Diagnostics.Append(s.report(problems, tieredAttribute)...)
+		resp.Diagnostics.Append(s.reporter.report(problems, tieredAttribute)...)
 		return resp.Diagnostics.HasError()
 	}
 
@@ -83,7 +83,7 @@ func (r *tieredStorageResource) ModifyPlan(
 
 	// 2. The cluster, as this process first read it.
 	c, err := s.open(ctx)
-	if !replaced && refuses(s.checkNames(s.tiers, "tiered storage of", state.topic(), config.topic())) {
+	if !replaced && refuses(s.guard.checkNames(s.tiers, "tiered storage of", state.topic(), config.topic())) {
 		return
 	}
 	if config == nil || state != nil && !config.Topic.Equal(state.Topic) {
@@ -93,10 +93,10 @@ func (r *tieredStorageResource) ModifyPlan(
 		state = nil
 	}
 	if s.settings.Unknown || config.Topic.IsUnknown() {
-		refuses(s.notChecked(config.Topic))
+		refuses(s.limiter.deferToApply(config.Topic))
 		return
 	} else if err != nil {
-		resp.Diagnostics.Append(s.unreachableOnce(err)...)
+		resp.Diagnostics.Append(s.reporter.unreachableOnce(err)...)
 		return
 	}
 
@@ -147,19 +147,20 @@ func (r *tieredStorageResource) ModifyPlan(
 		config.setReservation(reserved)
 	}
 	if s.settings.LimitUnknown && !tiers.Settings.Empty() {
-		refuses(s.notChecked(config.Topic))
+		refuses(s.limiter.deferToApply(config.Topic))
 	} else if _, withTiers := c.States(name, p.topic, &tiers); c.Counts(name) && !tiers.Settings.Empty() {
-		if _, problems := s.book(ctx, c, name, withTiers); refuses(problems) {
+		if _, problems := s.limiter.book(ctx, c, name, withTiers); refuses(problems) {
 			return
 		}
 	}
 
 	// 8. What the cluster says, where it has the topic that these settings are for.
-	if p.topic == nil && !tiers.Settings.Empty() && refuses(s.validateSettings(ctx, c, name, tiers.Settings)) {
+	if p.topic == nil && !tiers.Settings.Empty() &&
+		refuses(s.validator.validateSettings(ctx, c, name, tiers.Settings)) {
 		return
 	}
 	if !recreated {
-		refuses(s.checkSettings(ctx, c, name, c.With(live, tiers.Settings)))
+		refuses(s.loss.checkSettings(ctx, c, name, c.With(live, tiers.Settings)))
 	}
 }
 
@@ -192,7 +193,7 @@ func (s *session) checkDisable(ctx context.Context, c *cluster, state *tieredSto
 	tiers := c.disable(live, state.DeleteRemoteData.ValueBool())
 	problems := append(p.checkOwner(name), c.CheckTiers(name, live, nil, tiers)...)
 	if !hasError(problems) {
-		problems = append(problems, s.checkSettings(ctx, c, name, c.With(live, tiers.Settings))...)
+		problems = append(problems, s.loss.checkSettings(ctx, c, name, c.With(live, tiers.Settings))...)
 	}
 	for i := range problems {
 		problems[i].At = "" // a resource that is deleted has no attributes to point at
@@ -230,7 +231,7 @@ func (r *tieredStorageResource) Read(ctx context.Context, req resource.ReadReque
 		return
 	}
 	if err != nil {
-		resp.Diagnostics.Append(r.session.unreachableOnce(err)...)
+		resp.Diagnostics.Append(r.session.reporter.unreachableOnce(err)...)
 		return
 	}
 	topic, found, diags := r.session.find(ctx, c, state.topic())
@@ -269,23 +270,29 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 	s, name := r.session, config.topic()
 	c, err := s.open(ctx)
 	if err != nil {
-		return s.unreachable(err)
+		return s.reporter.unreachable(err)
 	}
 	topic, err := s.client.Reread(ctx, name)
 	if kafka.IsUnknownTopic(err) {
 		missing := problem.Errorf("topic", "Topic does not exist", "%q: plan again. "+referToTopic, name)
-		return s.report([]problem.Problem{missing}, tieredAttribute)
+		return s.reporter.report([]problem.Problem{missing}, tieredAttribute)
 	} else if err != nil {
-		return s.report([]problem.Problem{s.refusal(err, "change", name, topicconfig.Change{})}, tieredAttribute)
+		return s.reporter.report(
+			[]problem.Problem{s.reporter.rejection(err, "change", name, topicconfig.Change{})},
+			tieredAttribute,
+		)
 	}
 	live := stateOf(topic, c.NewTopic.Settings)
 	asked, _ := config.settings()
 	tiers := c.DiffTiers(live, heldTiers(live.Own, live.Settings), asked, nil, config.DeleteRemoteData.ValueBool())
 	if !tiers.Settings.Empty() {
 		if err := s.client.Change(ctx, name, tiers.Settings); err != nil {
-			return s.report([]problem.Problem{s.refusal(err, "change", name, tiers.Settings)}, tieredAttribute)
+			return s.reporter.report(
+				[]problem.Problem{s.reporter.rejection(err, "change", name, tiers.Settings)},
+				tieredAttribute,
+			)
 		}
-		s.changed(ctx, "changed the tiered settings of", name)
+		s.reporter.recordChange(ctx, "changed the tiered settings of", name)
 	}
 	config.ID = config.Topic
 	if config.ReservedBytes.IsUnknown() || config.RemoteReservedBytes.IsUnknown() {
@@ -308,7 +315,7 @@ func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteR
 	s, name := r.session, state.topic()
 	c, err := s.open(ctx)
 	if err != nil {
-		resp.Diagnostics.Append(s.unreachable(err)...)
+		resp.Diagnostics.Append(s.reporter.unreachable(err)...)
 	}
 	if resp.Diagnostics.HasError() || s.tiers.keeps(name, &resp.Diagnostics) {
 		return
@@ -329,10 +336,10 @@ func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteR
 		}
 	}
 	if err != nil {
-		problems = []problem.Problem{s.refusal(err, "change", name, tiers.Settings)}
+		problems = []problem.Problem{s.reporter.rejection(err, "change", name, tiers.Settings)}
 	}
-	resp.Diagnostics.Append(s.report(problems, func(string) path.Path { return path.Empty() })...)
+	resp.Diagnostics.Append(s.reporter.report(problems, func(string) path.Path { return path.Empty() })...)
 	if !resp.Diagnostics.HasError() {
-		s.changed(ctx, "removed the tiered settings of", name)
+		s.reporter.recordChange(ctx, "removed the tiered settings of", name)
 	}
 }

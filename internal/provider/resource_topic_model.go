@@ -70,7 +70,10 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Computed:   true,
-				Validators: []validator.Int64{int64validator.Between(tfvalue.ClusterDefault, 1<<15-1), int64validator.NoneOf(0)},
+				Validators: []validator.Int64{
+					int64validator.Between(tfvalue.ClusterDefault, 1<<15-1),
+					int64validator.NoneOf(0),
+				},
 			},
 			"config": schema.MapAttribute{
 				MarkdownDescription: "The topic's own settings, under Kafka's names, such as `\"retention.bytes\"`. " +

@@ -243,7 +243,8 @@ data "kafkastorage_reserved_storage" "t" {
 			t.Errorf("want %d errors:\n%s", len(says), got.Text)
 		}
 	}
-	zero := tftest.NewWorkspace(t, topic("t", 1, "replication_factor = 0")).MustRun(tftest.Failure, "validate", "-no-color")
+	zero := tftest.NewWorkspace(t, topic("t", 1, "replication_factor = 0")).
+		MustRun(tftest.Failure, "validate", "-no-color")
 	if zero.Count("Error:") != 1 {
 		t.Errorf("want one error:\n%s", zero.Text)
 	}
@@ -286,7 +287,10 @@ func TestTopicReadWithUnknownServers(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	known := fmt.Sprintf("%q", fake.Bootstrap())
 	at := func(servers string) string { return strings.Replace(plainKafka(fake), known, servers, 1) }
-	w := tftest.NewWorkspace(t, unknownUntilApply("cluster", known)+at("terraform_data.cluster.output")+topic("t", 3, ""))
+	w := tftest.NewWorkspace(
+		t,
+		unknownUntilApply("cluster", known)+at("terraform_data.cluster.output")+topic("t", 3, ""),
+	)
 	w.Plan(tftest.Changes).Contains(t, "+ reserved_bytes = (known after apply)")
 	w.Apply(tftest.Success)
 	w.Plan(tftest.NoChanges)

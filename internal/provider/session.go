@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -19,8 +18,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
 // session is what one provider configuration shares between all calls of its process: the client, the first reading of
@@ -33,21 +30,16 @@ type session struct {
 	tiers    *nameUse      // of kafkastorage_topic_tiered_storage
 	clients  *nameUse      // of access, credentials and client quotas
 	access   accessCalls   // what the calls that concern ACLs share
-	// metricNames are the names of the planned topics, by [topicconfig.MetricName].
-	metricNames sync.Map
 
-	mu       sync.Mutex
-	cluster  *cluster
-	accounts *accounts
-	planned  map[string]planned
-	changes  []string // such as `created "orders"`
-	told     map[string]bool
-}
+	reporter  *reporter
+	guard     *topicGuard
+	limiter   *storageLimiter
+	validator *brokerValidator
+	loss      *lossChecker
 
-// cluster is the first reading, as plans and as data sources see it.
-type cluster struct {
-	plan.Cluster
-	snapshot *kafka.Snapshot
+	mu      sync.Mutex
+	cluster *cluster
+	planned map[string]planned
 }
 
 // planned is what the calls of a topic's two resources have planned so far.
@@ -66,12 +58,17 @@ func newSession(settings providerconfig.Settings, version string, applying bool)
 	s := &session{
 		settings: settings,
 		planned:  map[string]planned{},
-		told:     map[string]bool{},
 		applying: applying,
 		topics:   newNameUse(),
 		tiers:    newNameUse(),
 		clients:  newNameUse(),
 	}
+	s.reporter = &reporter{session: s, told: map[string]bool{}}
+	s.guard = &topicGuard{session: s}
+	s.limiter = &storageLimiter{session: s}
+	s.validator = &brokerValidator{session: s}
+	s.loss = &lossChecker{session: s}
+
 	if settings.Unknown || len(settings.Kafka.Servers) == 0 {
 		return s, nil
 	}
@@ -120,56 +117,6 @@ func (s *session) open(ctx context.Context) (*cluster, error) {
 	return s.cluster, nil
 }
 
-// newCluster reads a snapshot as plans take it.
-func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capabilities kafka.Capabilities) *cluster {
-	defaults := snapshot.Defaults.Settings.Over(settings.Platform.Defaults())
-	c := &cluster{snapshot: snapshot, Cluster: plan.Cluster{
-		Platform:    settings.Platform,
-		Login:       settings.Login(),
-		TopicPrefix: settings.TopicPrefix,
-		Topics:      make(map[string]plan.State, len(snapshot.Topics)),
-		NewTopic: plan.State{
-			Partitions: snapshot.Defaults.Partitions, ReplicationFactor: snapshot.Defaults.ReplicationFactor,
-			Settings: defaults,
-		},
-		Brokers: int64(len(snapshot.Brokers)),
-		Tiering: topicconfig.Tiering{
-			Version: capabilities.Version, ZooKeeper: capabilities.ZooKeeper, System: capabilities.TieredStorage,
-			CheckIntervalMs: capabilities.CheckIntervalMs,
-		},
-	}}
-	if settings.PlanValidation != providerconfig.ValidateOffline {
-		c.Declared = snapshot.Declared
-	}
-	for name, topic := range snapshot.Topics {
-		c.Topics[name] = stateOf(topic, defaults)
-	}
-	return c
-}
-
-// stateOf is a live topic as plans take it.
-func stateOf(topic kafka.Topic, defaults topicconfig.Settings) plan.State {
-	return plan.State{
-		Partitions: topic.Partitions, ReplicationFactor: topic.ReplicationFactor, Internal: topic.Internal,
-		MostReplicas: topic.MostReplicas, Settings: topic.Effective().Over(defaults), Own: topic.Overrides(),
-	}
-}
-
-// reserved is what a live topic reserves; one that cannot be counted is unbounded.
-func (c *cluster) reserved(topic kafka.Topic) reservation.Reservation {
-	state := stateOf(topic, c.NewTopic.Settings)
-	reserved, err := c.Reserve(state)
-	if err != nil {
-		return reservation.Reservation{
-			Unbounded:  true,
-			Remote:     reservation.Unbounded,
-			Partitions: state.Partitions,
-			Copies:     1,
-		}
-	}
-	return reserved
-}
-
 // applies says that this process applies a plan. Terraform allows deferrals there, but Stacks allow them in plans too;
 // only a plan refreshes resources.
 func (s *session) applies() bool {
@@ -193,30 +140,6 @@ func (s *session) plannedSoFar(topic string) planned {
 	return s.planned[topic]
 }
 
-// changed notes what this process has done to a topic or user, for the message of a later failure.
-func (s *session) changed(ctx context.Context, what, name string) {
-	tflog.Info(ctx, "Cluster changed", map[string]any{"change": what, "name": name})
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.changes = append(s.changes, fmt.Sprintf("%s %q", what, name))
-}
-
-// hasChanged says that this process has changed the cluster, so that its first reading is out of date.
-func (s *session) hasChanged() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return len(s.changes) > 0
-}
-
-// isFirst says that something which concerns the whole cluster has not been told yet by this process.
-func (s *session) isFirst(title string) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	told := s.told[title]
-	s.told[title] = true
-	return !told
-}
-
 // find looks a topic up in the first reading. Not found means that the cluster says so, not that it is hidden.
 func (s *session) find(ctx context.Context, c *cluster, name string) (kafka.Topic, bool, diag.Diagnostics) {
 	if topic, ok := c.snapshot.Topics[name]; ok {
@@ -236,43 +159,29 @@ func (s *session) find(ctx context.Context, c *cluster, name string) (kafka.Topi
 	if err == nil {
 		err = errors.New("it was created while the cluster was read; run again")
 	}
-	return kafka.Topic{}, false, diag.Diagnostics{s.unreadable(name, err)}
+	return kafka.Topic{}, false, diag.Diagnostics{s.reporter.unreadable(name, err)}
 }
 
 // findNow looks a topic up for a data source. Once this process has written, and for a name that the first reading does
 // not hold, it asks anew: what Terraform has put off until apply is to show what the apply has made.
 func (s *session) findNow(ctx context.Context, c *cluster, name string) (kafka.Topic, bool, diag.Diagnostics) {
-	if topic, ok := c.snapshot.Topics[name]; ok && !s.hasChanged() {
+	if topic, ok := c.snapshot.Topics[name]; ok && !s.reporter.hasChanged() {
 		return topic, true, nil
 	}
 	if err, hidden := c.snapshot.Unreadable[name]; hidden {
-		return kafka.Topic{}, false, diag.Diagnostics{s.unreadable(name, err)}
+		return kafka.Topic{}, false, diag.Diagnostics{s.reporter.unreadable(name, err)}
 	}
 	topic, err := s.client.Reread(ctx, name)
 	if err != nil && !kafka.IsUnknownTopic(err) {
-		return topic, false, diag.Diagnostics{s.unreadable(name, err)}
+		return topic, false, diag.Diagnostics{s.reporter.unreadable(name, err)}
 	}
 	return topic, err == nil, nil
-}
-
-// unreadable is a topic that cannot be read, which never means that it is gone.
-func (s *session) unreadable(name string, err error) diag.Diagnostic {
-	return diag.NewErrorDiagnostic(
-		"Topic cannot be read",
-		strings.TrimSpace(fmt.Sprintf("%q: %s\n%s", name, sentence(err), s.settings.MissingPermission(err))),
-	)
 }
 
 // moving says whether replicas of a topic are being moved. Without an answer it says no: the next plan shows more.
 func (s *session) moving(ctx context.Context, topic string) bool {
 	moves, err := s.client.Moves(ctx)
 	return err == nil && len(moves[topic]) > 0
-}
-
-// asksCluster says whether plans are validated by the cluster: not offline, and not with credentials that only read,
-// because all that they would learn is what they may not do. Nobody applies with such credentials.
-func (s *session) asksCluster(c *cluster) bool {
-	return s.settings.PlanValidation != providerconfig.ValidateOffline && (s.applies() || !c.snapshot.ReadOnly)
 }
 
 // usage is what is known of a topic's size and rate. It is for what is shown, never for a plan.
@@ -283,18 +192,6 @@ func (s *session) usage(ctx context.Context, c *cluster, topic string) plan.Usag
 		return plan.Usage{}
 	}
 	return c.Usage(topic, stored, s.client.Offsets(ctx)[topic])
-}
-
-// shortenRepeats shortens what concerns the whole cluster and has been told already: an error to a line, a warning to
-// nothing.
-func (s *session) shortenRepeats(problems []problem.Problem) []problem.Problem {
-	if len(problems) == 0 || s.isFirst(fmt.Sprint(problems[0].Title, problems[0].Severity)) {
-		return problems
-	} else if !hasError(problems) {
-		return nil
-	}
-	problems[0].Detail = "See the first error with this title."
-	return problems
 }
 
 // checkOwner refuses a setting that both resources of a topic manage: each would undo the other.

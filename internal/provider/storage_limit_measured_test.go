@@ -188,7 +188,10 @@ func TestMeasured_OnlyAKnownRateRefuses(t *testing.T) {
 	keep := func(name, ms string) string { return topic(name, 1, `config = { "retention.ms" = `+ms+` }`) }
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
 	w.Write(topic("a", 9, `config = { "retention.bytes" = 5497558138880 }`) + keep("b", "-1"))
-	if got := w.Plan(tftest.Changes); got.Count("Warning: "+titleGrowth) != 1 || !strings.Contains(got.Flat(), "No topic has data") {
+	if got := w.Plan(
+		tftest.Changes,
+	); got.Count("Warning: "+titleGrowth) != 1 ||
+		!strings.Contains(got.Flat(), "No topic has data") {
 		t.Errorf("without data:\n%s", got.Text)
 	}
 

@@ -30,15 +30,18 @@ const (
 	aMap
 )
 
+// argument describes one argument of the provider block.
+type argument struct {
+	name        string
+	kind        argumentKind
+	variable    string // the environment variable that other tools read
+	description string
+}
+
 // providerArguments are all arguments of the provider block and of the blocks in it. [variablesOf] has their
 // environment variables: one of our own, and the one that the most used Kafka provider or AWS's tools read, so that
 // pipelines can switch without edits. AWS's variables for credentials are missing: the AWS SDK reads them itself.
-var providerArguments = []struct {
-	name        string
-	kind        argumentKind
-	variable    string // of other tools
-	description string
-}{
+var providerArguments = append([]argument{
 	{"bootstrap_servers", aList, envIncumbentServers, "Brokers to connect to first, as `host:port`. Default port: " +
 		"9092."},
 	{"client_id", aText, "", "Client id for the brokers' logs and quotas. Default: `terraform-provider-kafkastorage`."},
@@ -63,26 +66,6 @@ var providerArguments = []struct {
 	{
 		"advice", aBool, "", "Whether plans warn about settings with unexpected effects, such as data that is kept " +
 			"longer than its limit. Warnings about data loss are always shown. Default: `true`.",
-	},
-
-	{"storage_quota.capacity_bytes", aSize, "", "Storage of the instance, or a team's share of it, in bytes. " +
-		"Required for `reserved` accounting."},
-	{
-		"storage_quota.limit_percent", aPercentage, "", "Percentage of the capacity that topics may use. " +
-			"Default: `90` on `event_streams`, otherwise `85`.",
-	},
-	{
-		"storage_quota.enforcement", aText, "", "What happens if a plan exceeds the limit: `error`, `warn` or `off`. " +
-			"Only here the environment variable overrides the configuration. Default: `error`.",
-	},
-	{
-		"storage_quota.accounting", aText, "", "What is compared with the limit. `reserved`: what the settings of " +
-			"all topics let them hold. `measured`: what is on the brokers' disks, and the expected growth of the " +
-			"plan. Default: `reserved` with `capacity_bytes`, otherwise `measured`; always `measured` on `apsaramq`.",
-	},
-	{
-		"storage_quota.topic_prefix", aText, "", "Only topics whose names begin with this count, as a budget for one " +
-			"team. Default: all topics.",
 	},
 
 	{"tls.enabled", aBool, "KAFKA_ENABLE_TLS", "`false` for listeners without TLS. Default: `true`."},
@@ -121,7 +104,7 @@ var providerArguments = []struct {
 	{"sasl.aws.role_session_name", aText, "AWS_ROLE_SESSION_NAME", "Session name for the role."},
 	{"sasl.aws.external_id", aText, "", "External id for the role."},
 	{"sasl.aws.web_identity_token_file", aText, "", "File with a web identity token for the role."},
-}
+}, storageQuotaArguments...)
 
 // Variables that the code names elsewhere too.
 const (

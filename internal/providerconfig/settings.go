@@ -67,12 +67,6 @@ type Settings struct {
 	Unknown, LimitUnknown bool
 }
 
-// EnforcementWeakened says that the environment allows what the configuration would refuse.
-func (s Settings) EnforcementWeakened() bool {
-	return s.Quota.HasLimit() && s.EnforcementSource == FromEnvironment &&
-		s.Quota.Enforcement.WeakerThan(s.configured)
-}
-
 // Read reads every setting: from the provider block, else from the environment, else the default.
 func Read(
 	ctx context.Context, config tfsdk.Config, getenv func(string) string,
@@ -88,12 +82,7 @@ func Read(
 		AdoptExisting:      r.boolean("adopt_existing", false),
 		Advice:             r.boolean("advice", true),
 	}
-	settings.Quota = quota.Settings{
-		CapacityBytes: r.integer("storage_quota.capacity_bytes", 0, 1<<63-1),
-		LimitPercent:  r.integer("storage_quota.limit_percent", settings.Platform.LimitPercent(), 100),
-	}
-	settings.TopicPrefix = r.text("storage_quota.topic_prefix")
-	r.enforcement(&settings)
+	r.storageQuota(&settings)
 	var arguments map[string]tftypes.Value
 	_ = config.Raw.As(&arguments) // it is an object
 	for name, value := range arguments {
@@ -237,55 +226,6 @@ func (r *settingsReader) choice(argument, text string) string {
 		r.invalid(argument, text, "one of "+strings.Join(words, ", "))
 	}
 	return text
-}
-
-// enforcement reads the one setting whose variable overrides the configuration: it is the emergency switch.
-func (r *settingsReader) enforcement(settings *Settings) {
-	const argument = "storage_quota.enforcement"
-	settings.configured, settings.EnforcementSource = quota.Error, FromDefault
-	if text := r.text(argument); r.source[argument] == FromConfiguration {
-		settings.configured, settings.EnforcementSource = quota.Enforcement(text), FromConfiguration
-	}
-	settings.Quota.Enforcement = settings.configured
-	if text := strings.TrimSpace(r.fromVariable(argument)); text != "" {
-		settings.Quota.Enforcement = quota.Enforcement(r.choice(argument, text))
-		settings.EnforcementSource = FromEnvironment
-	}
-}
-
-// accounting decides what is compared with the limit: where no capacity is set, the brokers' disks.
-func (r *settingsReader) accounting(settings *Settings) {
-	const argument = "storage_quota.accounting"
-	limits, platform := &settings.Quota, settings.Platform
-	text := r.text(argument)
-	if text == "" && settings.TopicPrefix == "" && !limits.HasCapacity() && !r.hasBlock("storage_quota") {
-		return
-	}
-	byDefault := quota.Reserved
-	if platform == reservation.ApsaraMQ || platform.Measures() && !limits.HasCapacity() && settings.TopicPrefix == "" {
-		byDefault = quota.Measured
-	}
-	if from := r.source[argument]; from != FromConfiguration && text != "" && text != string(byDefault) &&
-		r.hasBlock("storage_quota") {
-		r.diags.AddWarning("Storage is counted in another way",
-			fmt.Sprintf("%s=%s changes what the limit of the provider block is compared with. Unset it, or set "+
-				"accounting in storage_quota.", from, text))
-	}
-	switch accounting := quota.Accounting(r.choice(argument, cmp.Or(text, string(byDefault)))); {
-	case accounting == quota.Measured && platform == reservation.MSKExpress:
-		r.invalid(argument, text,
-			"\"reserved\": Express brokers have no disks that fill up. Set capacity_bytes as a budget")
-	case accounting == quota.Measured && !platform.Measures():
-		r.invalid(argument, text, "\"reserved\": this service limits what topics reserve. Set capacity_bytes")
-	case accounting == quota.Reserved && platform == reservation.ApsaraMQ:
-		r.invalid(argument, text, "\"measured\": topics of ApsaraMQ are kept by time and reserve no storage")
-	case accounting == quota.Reserved && !limits.HasCapacity():
-		r.missing("storage_quota.capacity_bytes", "storage_quota")
-	case settings.TopicPrefix != "" && !limits.HasCapacity():
-		r.missing("storage_quota.capacity_bytes", "topic_prefix")
-	case accounting == quota.Measured:
-		limits.Accounting = accounting
-	}
 }
 
 // timeout reads request_timeout. Below 100 ms the client library waits longer than that anyway; above 30 minutes

@@ -1,0 +1,68 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+)
+
+// cluster is the first reading, as plans and as data sources see it.
+type cluster struct {
+	plan.Cluster
+	snapshot *kafka.Snapshot
+}
+
+// newCluster reads a snapshot as plans take it.
+func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capabilities kafka.Capabilities) *cluster {
+	defaults := snapshot.Defaults.Settings.Over(settings.Platform.Defaults())
+	c := &cluster{snapshot: snapshot, Cluster: plan.Cluster{
+		Platform:    settings.Platform,
+		Login:       settings.Login(),
+		TopicPrefix: settings.TopicPrefix,
+		Topics:      make(map[string]plan.State, len(snapshot.Topics)),
+		NewTopic: plan.State{
+			Partitions: snapshot.Defaults.Partitions, ReplicationFactor: snapshot.Defaults.ReplicationFactor,
+			Settings: defaults,
+		},
+		Brokers: int64(len(snapshot.Brokers)),
+		Tiering: topicconfig.Tiering{
+			Version: capabilities.Version, ZooKeeper: capabilities.ZooKeeper, System: capabilities.TieredStorage,
+			CheckIntervalMs: capabilities.CheckIntervalMs,
+		},
+	}}
+	if settings.PlanValidation != providerconfig.ValidateOffline {
+		c.Declared = snapshot.Declared
+	}
+	for name, topic := range snapshot.Topics {
+		c.Topics[name] = stateOf(topic, defaults)
+	}
+	return c
+}
+
+// stateOf is a live topic as plans take it.
+func stateOf(topic kafka.Topic, defaults topicconfig.Settings) plan.State {
+	return plan.State{
+		Partitions: topic.Partitions, ReplicationFactor: topic.ReplicationFactor, Internal: topic.Internal,
+		MostReplicas: topic.MostReplicas, Settings: topic.Effective().Over(defaults), Own: topic.Overrides(),
+	}
+}
+
+// reserved is what a live topic reserves; one that cannot be counted is unbounded.
+func (c *cluster) reserved(topic kafka.Topic) reservation.Reservation {
+	state := stateOf(topic, c.NewTopic.Settings)
+	reserved, err := c.Reserve(state)
+	if err != nil {
+		return reservation.Reservation{
+			Unbounded:  true,
+			Remote:     reservation.Unbounded,
+			Partitions: state.Partitions,
+			Copies:     1,
+		}
+	}
+	return reserved
+}

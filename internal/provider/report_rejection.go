@@ -1,0 +1,102 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+)
+
+// rejection is what the cluster answered to a write, or to its validate-only form.
+func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Change) problem.Problem {
+	var (
+		answer     *kafka.Error
+		silent     *kafka.UnreachableError
+		lost       *kafka.NotKeptError
+		moving     *kafka.MovingError
+		unfinished *kafka.UnfinishedError
+		created    *kafka.NotVisibleError
+	)
+	found := problem.Problem{Title: "Kafka refused to " + verb + " the topic", Detail: sentence(err)}
+	switch {
+	case errors.As(err, &created):
+		found.Title = "Topic was created and not read yet"
+		found.Detail = strings.TrimSpace(fmt.Sprintf("%q exists and is in the state. Plan again to see what it "+
+			"has.\n%s", topic, r.session.settings.MissingPermission(err)))
+	case errors.As(err, &moving):
+		found.At, found.Title = "replication_factor", "Topic is already being reassigned"
+		found.Detail += "\nWait until that has finished, then apply again."
+	case errors.As(err, &unfinished):
+		found.At, found.Title = "replication_factor", "Replicas are still being moved"
+		found.Detail += "\nThe cluster continues. Apply again to wait for the rest, with a longer timeouts.update " +
+			"if there is much to copy.\nIf nothing is copied, the brokers' logs say why: a segment.bytes below the " +
+			"largest message, for example."
+	case kafka.IsTopicExists(err):
+		found = topicExists(topic, "  this apply replaces it: remove create_before_destroy, here or in a resource "+
+			"that refers to it.\n")
+	case errors.As(err, &lost):
+		found.At, found.Title = lost.Key, "The cluster did not keep what was written"
+		found.Detail = fmt.Sprintf("%v.\nThe service overrides this setting: remove it, or set it to the value that "+
+			"the cluster has.", lost)
+	case kafka.IsThrottled(err):
+		found.Title = "Kafka's quota for changes is used up"
+		found.Detail = fmt.Sprintf("%q was not sent in time, because controller_mutation_rate limits how fast "+
+			"topics may change. Apply again to continue.\nTo wait longer, raise timeouts or lower -parallelism.", topic)
+	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &silent), kafka.IsUndecided(err):
+		found.Title = "Kafka did not " + verb + " the topic in time"
+		found.Detail = fmt.Sprintf("%q: %s\nIt may still do so. Plan again to see what the cluster has.",
+			topic, sentence(err))
+	case !errors.As(err, &answer): // the client's own words
+	case kafka.IsAuthorization(err):
+		found.Title = "Not authorized to " + verb + " the topic"
+		found.Detail = fmt.Sprintf("%q: %s\n%s", topic, quote(answer), r.session.settings.MissingPermission(err))
+	case kafka.IsPolicyViolation(err):
+		found.At, found.Title = about(answer, sent), "The cluster's policy refuses this topic"
+		found.Detail = fmt.Sprintf("%q: %s", topic, quote(answer))
+	default:
+		found.At, found.Detail = about(answer, sent), fmt.Sprintf("%q: %s", topic, quote(answer))
+		if answer.Code == "INVALID_REPLICA_ASSIGNMENT" { // KIP-1066, from Kafka 4.3 on
+			found.Detail += "\nA broker may be cordoned: apply again when it takes replicas."
+		}
+	}
+	return found
+}
+
+// quote is the cluster's answer with Kafka's name of the error, which people search for.
+func quote(answer *kafka.Error) string {
+	return fmt.Sprintf("%s (%s).", strings.TrimRight(answer.Message, ". "), answer.Code)
+}
+
+// sentence ends an error's text with one full stop: brokers' words often have one.
+func sentence(err error) string {
+	return strings.TrimRight(err.Error(), ". ") + "."
+}
+
+// about is the attribute or setting that an answer speaks of.
+func about(answer *kafka.Error, sent topicconfig.Change) string {
+	switch answer.Code {
+	case "INVALID_PARTITIONS":
+		return "partitions"
+	case "INVALID_REPLICATION_FACTOR", "INVALID_REPLICA_ASSIGNMENT":
+		return "replication_factor"
+	}
+	keys := sent.Set.Keys()
+	slices.SortFunc(keys, func(a, b string) int { return len(b) - len(a) }) // local.retention.ms before retention.ms
+	for _, key := range keys {
+		if strings.Contains(answer.Message, key) {
+			return key
+		}
+	}
+	if answer.Code == "INVALID_CONFIG" {
+		return "config"
+	}
+	return "name"
+}

@@ -1,0 +1,206 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+	"strings"
+	"sync"
+
+	"github.com/hashicorp/terraform-plugin-framework/resource"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+)
+
+// topicGuard keeps a resource from changing or deleting a topic that is protected or that it does not manage.
+type topicGuard struct {
+	session *session
+	// metricNames are the names of the planned topics, by [topicconfig.MetricName].
+	metricNames sync.Map
+}
+
+// checkNames refuses a plan in which one resource leaves a name and another takes it. before and after are the names
+// that one resource has and gets; "" is none. what is the resource, in words.
+func (g *topicGuard) checkNames(n *nameUse, what, before, after string) []problem.Problem {
+	if after == "" && (n.wasCreated(before) || g.session.client != nil && !g.session.client.Exists(before)) {
+		return nil // the new resource has the topic already, or it is gone
+	}
+	if before == after {
+		after = ""
+	}
+	for _, name := range []string{before, after} {
+		if name != "" && n.use(name) {
+			return g.usedTwice(what, name)
+		}
+	}
+	return nil
+}
+
+const howToMove = "\n  moved {\n    from = OLD_ADDRESS\n    to   = NEW_ADDRESS\n  }\n" +
+	"If elements of a list moved up, or two resources changed places, use terraform state mv.\n" +
+	"To destroy everything: terraform destroy -refresh=false"
+
+// usedTwice is a name that would have two resources.
+func (g *topicGuard) usedTwice(what, name string) []problem.Problem {
+	found := problem.Errorf("name", "Topic is planned at two addresses",
+		"One resource could delete the %s %q, which another one keeps.\n"+
+			"If its block, module or key was renamed, add a moved block and plan again.", what, name)
+	if g.session.reporter.isFirst(found.Title) {
+		found.Detail += howToMove
+	}
+	return []problem.Problem{found}
+}
+
+// checkNew refuses to take over a topic that exists and is not this resource's: without adopt_existing, and always
+// where the resource leaves another topic for it.
+func (g *topicGuard) checkNew(before, after string) []problem.Problem {
+	if after == "" || after == before || g.session.client == nil || !g.session.client.Exists(after) {
+		return nil
+	}
+	if before != "" {
+		return g.usedTwice("topic", after)
+	}
+	if g.session.settings.AdoptExisting || g.session.applies() ||
+		g.session.topics.wasRead(after) { // a tainted topic has been read
+		return nil
+	}
+	found := topicExists(after, "")
+	if !g.session.reporter.isFirst(found.Title) {
+		found.Detail = fmt.Sprintf("%q is in the cluster too. If its block, module or key was renamed, it needs a "+
+			"moved block.", after)
+	}
+	return []problem.Problem{found}
+}
+
+// topicExists is the creation of what is there already. more is another way to get there, with its cure.
+func topicExists(name, more string) problem.Problem {
+	return problem.Errorf("name", "Topic exists already",
+		"%q is in the cluster, and not in the state. If\n%s"+
+			"  its block, module or key was renamed: add a moved block.\n"+
+			"  an apply was interrupted: KAFKASTORAGE_ADOPT_EXISTING=true terraform apply\n"+
+			"  it was made elsewhere: import it.\n    import {\n      to = ADDRESS\n      id = %[1]q\n    }\n"+
+			"Only destroying? Use terraform destroy -refresh=false, and this topic stays.", name, more)
+}
+
+// checkCollision refuses two topics of one plan whose names are the same to Kafka.
+func (g *topicGuard) checkCollision(name string) []problem.Problem {
+	other, _ := g.metricNames.LoadOrStore(topicconfig.MetricName(name), name)
+	if other == name {
+		return nil
+	}
+	return []problem.Problem{problem.Errorf("name", "Two topics have names that collide",
+		"Rename %q or %q: Kafka's metrics write a dot as an underscore, so it allows only one of them.", name, other)}
+}
+
+// checkCurrent refuses to change a topic that is no longer what the plan was made for. Terraform refreshes no resource
+// in an apply; where this process has read the topic, the state is what the cluster has. What a topic reserves also
+// follows its tiered resource, and its replicas a move that an earlier run has begun.
+func (g *topicGuard) checkCurrent(c *cluster, state *topicModel) []problem.Problem {
+	live, isLive := c.snapshot.Topics[state.name()]
+	if g.session.topics.wasRead(state.name()) {
+		return nil
+	} else if !isLive {
+		return planAgain(state.name(), "was deleted")
+	} else if state.isAnother(live) {
+		return planAgain(state.name(), "was created again")
+	}
+	now := *state
+	now.fill(c, live)
+	had, has := state.topic(), now.topic()
+	var changed []string
+	if has.Partitions != had.Partitions {
+		changed = append(changed, fmt.Sprintf("partitions = %d", has.Partitions))
+	}
+	settings := topicconfig.Diff(had.Settings, has.Settings)
+	for _, key := range settings.Set.Keys() {
+		changed = append(changed, fmt.Sprintf("%q = %q", key, settings.Set[key]))
+	}
+	for _, key := range settings.Remove {
+		changed = append(changed, fmt.Sprintf("no %q", key))
+	}
+	if changed == nil {
+		return nil
+	}
+	return planAgain(state.name(), "now has "+strings.Join(changed, ", "))
+}
+
+// planAgain is a change that was planned for another topic than the cluster has now.
+func planAgain(name, what string) []problem.Problem {
+	return []problem.Problem{problem.Errorf("name", "Topic has changed since the plan",
+		"Plan again: since Terraform read %q, it %s. With -refresh=false a plan does not see that.", name, what)}
+}
+
+// isAnother says that a live topic is not the one that the state manages: it was made anew, or is in another cluster.
+func (m *topicModel) isAnother(live kafka.Topic) bool {
+	id := m.TopicID.ValueString()
+	return id != "" && live.ID != "" && id != live.ID
+}
+
+// seenKey is where a refresh leaves the id of another topic that it has found, for the plans that follow it.
+const seenKey = "seen_topic_id"
+
+// takeNewID plans the id of another topic that the refresh has found, where the topic is kept.
+func (m *topicModel) takeNewID(ctx context.Context, req resource.ModifyPlanRequest, c *cluster) bool {
+	live := c.snapshot.Topics[m.name()]
+	if m == nil || !m.isAnother(live) {
+		return false
+	}
+	seen, _ := req.Private.GetKey(ctx, seenKey)
+	if string(seen) != strconv.Quote(live.ID) {
+		return false
+	}
+	m.TopicID = types.StringValue(live.ID)
+	return true
+}
+
+// checkDelete refuses to delete a topic that is protected, or that Kafka depends on. Terraform tells at plan neither of
+// a taint nor of -replace that they delete, so Delete checks again. c is nil where the cluster cannot be asked.
+func (g *topicGuard) checkDelete(c *cluster, state *topicModel) []problem.Problem {
+	name := state.name()
+	protected := g.session.settings.DeletionProtection
+	if !state.DeletionProtection.IsNull() {
+		protected = state.DeletionProtection.ValueBool()
+	}
+	if protected {
+		return []problem.Problem{problem.Errorf("", "Topic is protected from deletion",
+			"%q would be deleted with all its records. To do that on purpose, set deletion_protection = false, "+
+				"apply, and plan again. If the topic is tainted, run terraform untaint ADDRESS first.", name)}
+	}
+	if c == nil {
+		return nil
+	}
+	if state.isAnother(c.snapshot.Topics[name]) {
+		return g.notInState(c, name)
+	}
+	return g.mayDelete(c, name)
+}
+
+// notInState is the deletion of a topic that only has the name of the state's.
+func (g *topicGuard) notInState(c *cluster, name string) []problem.Problem {
+	found := problem.Errorf("", "Topic is not the one in the state",
+		"%q in cluster %s is not deleted: it is not the topic that this state manages.", name, c.snapshot.ClusterID)
+	if g.session.reporter.isFirst(found.Title) {
+		found.Detail += "\nIf this is the wrong cluster, correct bootstrap_servers or KAFKASTORAGE_BOOTSTRAP_SERVERS." +
+			"\nIf the topic or the cluster was made anew, apply once with the topic in the configuration, then " +
+			"delete it.\nTo keep it and forget it here: terraform state rm ADDRESS"
+	}
+	return []problem.Problem{found}
+}
+
+// mayDelete refuses to delete what Kafka depends on. A missing right is a warning, because the cluster can grant it for
+// all topics without telling (ControllerApis.handleDeleteTopics, Apache Kafka 4.4): a delete has no validate-only form.
+func (g *topicGuard) mayDelete(c *cluster, name string) []problem.Problem {
+	problems := c.CheckDelete(name)
+	rights := c.snapshot.Topics[name].Rights
+	if !g.session.applies() && g.session.validator.isEnabled(c) && rights.Denies(kafka.OperationDelete) {
+		problems = append(problems, problem.Warnf("", "Right to delete the topic may be missing",
+			"%q: %s", name, c.Login.Grant(name, "Delete")))
+	}
+	return problems
+}

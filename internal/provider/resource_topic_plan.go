@@ -1,0 +1,250 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/hashicorp/terraform-plugin-framework/resource"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+)
+
+// ModifyPlan checks and completes the plan of one topic. Terraform calls it again during apply, before each create and
+// update, so values that were unknown at plan time are checked before anything is sent.
+func (r *topicResource) ModifyPlan(
+	ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse,
+) {
+	if r.session == nil {
+		return // terraform validate does not configure the provider
+	}
+
+	planner := newTopicPlanner(ctx, r.session, req, resp)
+	if resp.Diagnostics.HasError() || !planner.claimNames() {
+		return
+	}
+
+	switch {
+	case planner.isDestroy():
+		planner.planDestroy(ctx)
+	case planner.isRename():
+		planner.planRename(ctx)
+	default:
+		planner.planCreateOrUpdate(ctx)
+	}
+}
+
+// topicPlanner handles one ModifyPlan call.
+type topicPlanner struct {
+	session *session
+	req     resource.ModifyPlanRequest
+	resp    *resource.ModifyPlanResponse
+
+	state    *topicModel // nil if the resource is created
+	config   *topicModel // nil if it is destroyed; otherwise it is completed to the plan
+	replaced bool        // this is the second call of a replacement
+
+	cluster    *cluster // nil if clusterErr is set
+	clusterErr error
+}
+
+func newTopicPlanner(
+	ctx context.Context, s *session, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse,
+) *topicPlanner {
+	p := &topicPlanner{session: s, req: req, resp: resp}
+	if !req.State.Raw.IsNull() {
+		resp.Diagnostics.Append(req.State.Get(ctx, &p.state)...)
+	}
+
+	switch {
+	case req.Plan.Raw.IsNull():
+	case p.state != nil && req.Plan.Raw.Equal(req.State.Raw):
+		p.config = new(*p.state) // most topics are unchanged, and decoding is expensive
+	default:
+		resp.Diagnostics.Append(req.Config.Get(ctx, &p.config)...)
+	}
+
+	p.replaced = secondCallOfReplacement(ctx, req, resp)
+	p.cluster, p.clusterErr = s.open(ctx)
+	return p
+}
+
+func (p *topicPlanner) isDestroy() bool { return p.config == nil }
+
+func (p *topicPlanner) isRename() bool { return p.state != nil && !p.config.Name.Equal(p.state.Name) }
+
+// report adds problems to the response and returns whether planning can continue.
+func (p *topicPlanner) report(problems []problem.Problem) bool {
+	p.resp.Diagnostics.Append(p.session.reporter.report(problems, topicAttribute)...)
+	return !p.resp.Diagnostics.HasError()
+}
+
+// claimNames rejects a name that belongs to another resource or to an unmanaged topic.
+func (p *topicPlanner) claimNames() bool {
+	if p.replaced {
+		return true // the first call claimed them
+	}
+
+	guard, before, after := p.session.guard, p.state.name(), p.config.name()
+	return p.report(guard.checkNames(p.session.topics, "topic", before, after)) &&
+		p.report(guard.checkNew(before, after))
+}
+
+func (p *topicPlanner) planDestroy(ctx context.Context) {
+	if p.report(p.session.guard.checkDelete(p.cluster, p.state)) {
+		p.report(p.session.loss.checkDeletion(ctx, p.cluster, p.state.name()))
+	}
+}
+
+// planRename plans to delete one topic and create another, because Kafka cannot rename topics.
+func (p *topicPlanner) planRename(ctx context.Context) {
+	// State that was moved from another provider has no deletion_protection yet.
+	if p.state.DeletionProtection.IsNull() && p.config.DeletionProtection.ValueBool() {
+		p.state.DeletionProtection = p.config.DeletionProtection
+	}
+
+	p.planDestroy(ctx)
+	if p.resp.Diagnostics.HasError() {
+		return
+	}
+
+	p.state = nil
+	p.planCreateOrUpdate(ctx)
+}
+
+func (p *topicPlanner) planCreateOrUpdate(ctx context.Context) {
+	if p.session.settings.Unknown {
+		p.report(p.session.limiter.deferToApply(p.config.Name))
+		return
+	}
+	if p.clusterErr != nil {
+		p.resp.Diagnostics.Append(p.session.reporter.unreachableOnce(p.clusterErr)...)
+		return
+	}
+
+	hasNewID := p.state.takeNewID(ctx, p.req, p.cluster)
+	before, configured := p.priorTopic(), p.config.topic()
+	change := p.cluster.Diff(before, p.cluster.Complete(before, configured))
+	p.config.complete(p.state, change.After)
+	if !p.report(p.register(change)) {
+		return
+	}
+
+	if p.state != nil && change.Empty() {
+		p.planNoOp(ctx, change, hasNewID)
+	} else {
+		p.planChange(ctx, change, len(configured.Unknown) > 0)
+	}
+
+	if hasNewID || !p.req.Plan.Raw.Equal(p.req.State.Raw) { // most topics are unchanged, and encoding is expensive
+		p.resp.Diagnostics.Append(p.resp.Plan.Set(ctx, p.config)...)
+	}
+}
+
+// planNoOp plans a topic for which nothing is sent to Kafka.
+func (p *topicPlanner) planNoOp(ctx context.Context, change plan.Change, hasNewID bool) {
+	p.config.ReservedBytes, p.config.ReservationSummary = p.state.ReservedBytes, p.state.ReservationSummary
+	if !hasNewID && p.session.topics.wasRead(change.After.Name) {
+		p.config.keepSpelling(p.state)
+	}
+
+	p.report(p.checkReassignment(ctx))
+}
+
+// planChange checks a change against the rules, the storage limit and the brokers, and reports data loss.
+func (p *topicPlanner) planChange(ctx context.Context, change plan.Change, hasUnknownValues bool) {
+	s, c := p.session, p.cluster
+	if p.state != nil && !p.report(s.guard.checkCurrent(c, p.state)) {
+		return
+	}
+	if !p.report(c.Check(change)) {
+		return
+	}
+	if change.Before == nil {
+		p.report(s.loss.checkDeletion(ctx, c, change.After.Name)) // a tainted topic is deleted first
+	}
+
+	if hasUnknownValues {
+		p.report(s.limiter.deferToApply(p.config.Name))
+	} else if !p.planStorage(ctx, change) || !p.report(s.validator.validate(ctx, c, change)) {
+		return
+	}
+
+	p.report(s.loss.checkChange(ctx, c, change, p.state == nil))
+}
+
+// planStorage computes the reservation and checks the storage limit.
+func (p *topicPlanner) planStorage(ctx context.Context, change plan.Change) bool {
+	if !change.Known() { // it relies on cluster defaults that cannot be read
+		return p.report(p.session.limiter.checkCounts(p.cluster, change.After.Name))
+	}
+
+	reserved, err := p.cluster.Reserve(p.cluster.Result(change))
+	if err != nil {
+		p.resp.Diagnostics.AddError("Reservation cannot be computed", fmt.Sprintf("%s: %v.", p.config.Name, err))
+		return false
+	}
+
+	p.config.setReservation(reserved)
+	return p.report(p.session.limiter.checkTopic(ctx, p.cluster, change))
+}
+
+// priorTopic returns the topic in the state, or the existing topic that is adopted. It is nil for a new topic.
+func (p *topicPlanner) priorTopic() *plan.Topic {
+	if p.state != nil {
+		return new(p.state.topic())
+	}
+
+	s, name := p.session, p.config.name()
+	if p.replaced || !s.settings.AdoptExisting || !s.client.Exists(name) || s.topics.wasRead(name) {
+		return nil
+	}
+
+	wanted, _ := settingsOf(p.config.Config)
+	return p.cluster.Held(name, func(key string) bool { return takesOver(key, wanted) })
+}
+
+// register makes the change visible to the other resources of the plan, and rejects conflicts with them.
+func (p *topicPlanner) register(change plan.Change) []problem.Problem {
+	var keys []string
+	for _, key := range topicconfig.TieredKeys() {
+		if _, ok := change.After.Settings[key]; ok || change.After.Unknown[key] {
+			keys = append(keys, key)
+		}
+	}
+
+	name := change.After.Name
+	both := p.session.plan(name, func(both *planned) {
+		both.topicKeys = keys
+		if !change.Empty() {
+			both.topic = &change
+		}
+	})
+	return append(p.session.guard.checkCollision(name), both.checkOwner(name)...)
+}
+
+// checkReassignment warns that an interrupted apply left a reassignment running, to a replication factor that neither
+// the state nor the configuration has.
+func (p *topicPlanner) checkReassignment(ctx context.Context) []problem.Problem {
+	s, c, state := p.session, p.cluster, p.state
+	name, factor := state.name(), state.ReplicationFactor.ValueInt64()
+	if factor <= 0 || c.snapshot.Topics[name].MostReplicas == factor || s.applies() {
+		return nil
+	}
+	moves, _ := s.client.Moves(ctx) // not everybody may list them
+	for _, move := range moves[name] {
+		if target := len(move.Target); int64(target) != factor {
+			return []problem.Problem{problem.Warnf("replication_factor", "Replicas are still being moved",
+				"%q is on its way to %d replicas. To wait for them, apply replication_factor = %[2]d.\n"+
+					"To cancel the move, list its partitions in FILE, and call Kafka's tool:\n"+
+					`  {"version": 1, "partitions": [{"topic": %[1]q, "partition": %[3]d, "replicas": [%[4]d]}]}`+"\n"+
+					"  kafka-reassign-partitions.sh --bootstrap-server HOST --cancel --reassignment-json-file FILE",
+				name, target, move.Partition, move.Target[0])}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,99 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package providerconfig
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+)
+
+// enforcement reads the one setting whose variable overrides the configuration: it is the emergency switch.
+func (r *settingsReader) enforcement(settings *Settings) {
+	const argument = "storage_quota.enforcement"
+	settings.configured, settings.EnforcementSource = quota.Error, FromDefault
+	if text := r.text(argument); r.source[argument] == FromConfiguration {
+		settings.configured, settings.EnforcementSource = quota.Enforcement(text), FromConfiguration
+	}
+	settings.Quota.Enforcement = settings.configured
+	if text := strings.TrimSpace(r.fromVariable(argument)); text != "" {
+		settings.Quota.Enforcement = quota.Enforcement(r.choice(argument, text))
+		settings.EnforcementSource = FromEnvironment
+	}
+}
+
+// accounting decides what is compared with the limit: where no capacity is set, the brokers' disks.
+func (r *settingsReader) accounting(settings *Settings) {
+	const argument = "storage_quota.accounting"
+	limits, platform := &settings.Quota, settings.Platform
+	text := r.text(argument)
+	if text == "" && settings.TopicPrefix == "" && !limits.HasCapacity() && !r.hasBlock("storage_quota") {
+		return
+	}
+	byDefault := quota.Reserved
+	if platform == reservation.ApsaraMQ || platform.Measures() && !limits.HasCapacity() && settings.TopicPrefix == "" {
+		byDefault = quota.Measured
+	}
+	if from := r.source[argument]; from != FromConfiguration && text != "" && text != string(byDefault) &&
+		r.hasBlock("storage_quota") {
+		r.diags.AddWarning("Storage is counted in another way",
+			fmt.Sprintf("%s=%s changes what the limit of the provider block is compared with. Unset it, or set "+
+				"accounting in storage_quota.", from, text))
+	}
+	switch accounting := quota.Accounting(r.choice(argument, cmp.Or(text, string(byDefault)))); {
+	case accounting == quota.Measured && platform == reservation.MSKExpress:
+		r.invalid(argument, text,
+			"\"reserved\": Express brokers have no disks that fill up. Set capacity_bytes as a budget")
+	case accounting == quota.Measured && !platform.Measures():
+		r.invalid(argument, text, "\"reserved\": this service limits what topics reserve. Set capacity_bytes")
+	case accounting == quota.Reserved && platform == reservation.ApsaraMQ:
+		r.invalid(argument, text, "\"measured\": topics of ApsaraMQ are kept by time and reserve no storage")
+	case accounting == quota.Reserved && !limits.HasCapacity():
+		r.missing("storage_quota.capacity_bytes", "storage_quota")
+	case settings.TopicPrefix != "" && !limits.HasCapacity():
+		r.missing("storage_quota.capacity_bytes", "topic_prefix")
+	case accounting == quota.Measured:
+		limits.Accounting = accounting
+	}
+}
+
+// EnforcementWeakened says that the environment allows what the configuration would refuse.
+func (s Settings) EnforcementWeakened() bool {
+	return s.Quota.HasLimit() && s.EnforcementSource == FromEnvironment &&
+		s.Quota.Enforcement.WeakerThan(s.configured)
+}
+
+var storageQuotaArguments = []argument{
+	{"storage_quota.capacity_bytes", aSize, "", "Storage of the instance, or a team's share of it, in bytes. " +
+		"Required for `reserved` accounting."},
+	{
+		"storage_quota.limit_percent", aPercentage, "", "Percentage of the capacity that topics may use. " +
+			"Default: `90` on `event_streams`, otherwise `85`.",
+	},
+	{
+		"storage_quota.enforcement", aText, "", "What happens if a plan exceeds the limit: `error`, `warn` or `off`. " +
+			"Only here the environment variable overrides the configuration. Default: `error`.",
+	},
+	{
+		"storage_quota.accounting", aText, "", "What is compared with the limit. `reserved`: what the settings of " +
+			"all topics let them hold. `measured`: what is on the brokers' disks, and the expected growth of the " +
+			"plan. Default: `reserved` with `capacity_bytes`, otherwise `measured`; always `measured` on `apsaramq`.",
+	},
+	{
+		"storage_quota.topic_prefix", aText, "", "Only topics whose names begin with this count, as a budget for one " +
+			"team. Default: all topics.",
+	},
+}
+
+func (r *settingsReader) storageQuota(settings *Settings) {
+	settings.Quota = quota.Settings{
+		CapacityBytes: r.integer("storage_quota.capacity_bytes", 0, 1<<63-1),
+		LimitPercent:  r.integer("storage_quota.limit_percent", settings.Platform.LimitPercent(), 100),
+	}
+	settings.TopicPrefix = r.text("storage_quota.topic_prefix")
+	r.enforcement(settings)
+}
