@@ -4,6 +4,7 @@
 package kafkatest
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -26,6 +27,9 @@ import (
 type RealOptions struct {
 	// Version is the release of Apache Kafka, such as "4.1.1"; "" is the first of [RealVersions].
 	Version string
+	// ZooKeeper runs the brokers in ZooKeeper mode, by default on [ZooKeeperVersion]. Such a cluster supports neither
+	// Policy nor Tiered, and Security adds only [ListenerSASL], with PLAIN and SCRAM.
+	ZooKeeper bool
 	// Nodes is the number of nodes, each broker and controller in one; 0 means 1.
 	Nodes int
 	// Policy is the platform whose reserved-storage rule the cluster enforces: "event_streams" (each partition counts
@@ -51,10 +55,18 @@ const realKafkaVersion = "4.4.0"
 func RealVersions() []string { return []string{realKafkaVersion, "4.1.1", "3.9.2"} }
 
 func (o RealOptions) version() string {
-	if o.Version == "" {
-		return realKafkaVersion
+	if o.ZooKeeper {
+		return cmp.Or(o.Version, ZooKeeperVersion())
 	}
-	return o.Version
+	return cmp.Or(o.Version, realKafkaVersion)
+}
+
+// mode returns the directory below java that has the cluster's sources.
+func (o RealOptions) mode() string {
+	if o.ZooKeeper {
+		return "zookeeper"
+	}
+	return "kraft"
 }
 
 func (o RealOptions) nodes() int { return max(1, o.Nodes) }
@@ -67,6 +79,9 @@ type Real struct {
 	control  string // where the policy answers
 	process  *realProcess
 	security *RealSecurity
+
+	settling      sync.Mutex // guards configMarkers
+	configMarkers int        // how often awaitConfigs has run
 }
 
 // RequireReal skips the test where Java or Maven is missing, and fails it where CI=true.
@@ -96,6 +111,8 @@ func StartReal(tb testing.TB, opts RealOptions) *Real {
 			tb.Errorf("kafkatest: %v", err)
 		}
 	})
+
+	r.Settle(tb)
 	return r
 }
 
@@ -109,7 +126,7 @@ func NewReal(opts RealOptions) (*Real, error) {
 }
 
 func startReal(opts RealOptions) (_ *Real, err error) {
-	classPath, err := installKafka(opts.version())
+	classPath, err := installKafka(opts)
 	if err != nil {
 		return nil, err
 	}
@@ -185,6 +202,8 @@ func SharedReal(tb testing.TB, opts RealOptions) *Real {
 		tb.Fatalf("kafkatest: %v", err)
 	}
 	tb.Cleanup(func() { r.logWhenFailed(tb) })
+
+	r.Settle(tb)
 	return r
 }
 
@@ -237,17 +256,17 @@ func (r *Real) configure() (files []string, err error) {
 	if err != nil {
 		return nil, err
 	}
-	var voters []string
-	for n := range nodes {
-		voters = append(voters, fmt.Sprintf("%d@127.0.0.1:%d", n+1, ports[nodes+n]))
-	}
 	for n := range nodes {
 		broker := fmt.Sprintf("127.0.0.1:%d", ports[n])
 		properties := sharedProperties(r.opts)
-		properties["node.id"] = strconv.Itoa(n + 1)
-		properties["listeners"] = fmt.Sprintf("PLAINTEXT://%s,CONTROLLER://127.0.0.1:%d", broker, ports[nodes+n])
+		properties["listeners"] = "PLAINTEXT://" + broker
 		properties["advertised.listeners"] = "PLAINTEXT://" + broker
-		properties["controller.quorum.voters"] = strings.Join(voters, ",")
+		if r.opts.ZooKeeper {
+			properties["broker.id"] = strconv.Itoa(n + 1)
+			properties["zookeeper.session.timeout.ms"] = "60000" // must not expire on a busy machine
+		} else {
+			addKRaftProperties(properties, n, ports[nodes:2*nodes])
+		}
 		properties["log.dirs"] = filepath.Join(r.dir, fmt.Sprintf("data-%d", n+1))
 		if n < len(r.opts.Racks) {
 			properties["broker.rack"] = r.opts.Racks[n]
@@ -257,7 +276,8 @@ func (r *Real) configure() (files []string, err error) {
 		}
 		if r.opts.Security {
 			// All nodes read the files that the last one writes.
-			if r.security, err = secure(properties, ports[2*nodes+n*len(securityListeners):], r.dir); err != nil {
+			r.security, err = secure(r.opts, properties, ports[2*nodes+n*len(securityListeners):], r.dir)
+			if err != nil {
 				return nil, err
 			}
 		}
@@ -271,13 +291,27 @@ func (r *Real) configure() (files []string, err error) {
 	return files, nil
 }
 
+// addKRaftProperties makes the node with this index a combined broker and controller.
+func addKRaftProperties(properties map[string]string, index int, controllerPorts []int) {
+	var voters []string
+	for i, port := range controllerPorts {
+		voters = append(voters, fmt.Sprintf("%d@127.0.0.1:%d", i+1, port))
+	}
+
+	properties["node.id"] = strconv.Itoa(index + 1)
+	properties["process.roles"] = "broker,controller"
+	properties["listeners"] += fmt.Sprintf(",CONTROLLER://127.0.0.1:%d", controllerPorts[index])
+	properties["listener.security.protocol.map"] += ",CONTROLLER:PLAINTEXT"
+	properties["controller.listener.names"] = "CONTROLLER"
+	properties["controller.quorum.voters"] = strings.Join(voters, ",")
+	properties["controller.quorum.append.linger.ms"] = "2" // every write waits this long to be batched
+}
+
 // sharedProperties keep a cluster light. Unless the options ask for it, nothing here changes what a topic inherits.
 func sharedProperties(opts RealOptions) map[string]string {
 	properties := map[string]string{
-		"process.roles":                            "broker,controller",
-		"controller.listener.names":                "CONTROLLER",
 		"inter.broker.listener.name":               "PLAINTEXT",
-		"listener.security.protocol.map":           "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT",
+		"listener.security.protocol.map":           "PLAINTEXT:PLAINTEXT",
 		"auto.create.topics.enable":                "false",
 		"offsets.topic.replication.factor":         "1",
 		"offsets.topic.num.partitions":             "1",
@@ -291,7 +325,6 @@ func sharedProperties(opts RealOptions) map[string]string {
 		"log.cleaner.backoff.ms":                   "500",     // what is compacted and deleted waits for the cleaner
 		"log.initial.task.delay.ms":                "500",     // the first deletion comes after 30 s otherwise
 		"log.retention.check.interval.ms":          "1000",
-		"controller.quorum.append.linger.ms":       "2", // what each write waits for others
 	}
 	if opts.EventStreamsDefaults {
 		maps.Copy(properties, map[string]string{

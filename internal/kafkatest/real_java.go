@@ -12,10 +12,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 )
@@ -29,66 +31,82 @@ const (
 //go:embed java
 var javaFiles embed.FS
 
-// installKafka returns the class path of a release: Kafka's jars, which Maven fetches, and our own classes. They stay
-// in the user's cache. Other test processes want them too, hence the lock.
-func installKafka(version string) (string, error) {
+// installKafka returns the class path for a cluster: Kafka's jars, which Maven downloads, and our own classes. Both are
+// kept in the user's cache directory, which is locked because other test processes share it.
+func installKafka(opts RealOptions) (string, error) {
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		return "", err
 	}
-	sources, _ := javaFiles.ReadDir("java") // it is there
-	hash := sha256.New()
-	for _, source := range sources {
-		text, _ := javaFiles.ReadFile("java/" + source.Name())
-		_, _ = hash.Write(text)
-	}
+
 	root := filepath.Join(cache, "terraform-provider-kafkastorage")
-	home := filepath.Join(root, fmt.Sprintf("kafka-%s-%x", version, hash.Sum(nil)[:6]))
 	if err := os.MkdirAll(root, 0o755); err != nil {
 		return "", err
 	}
+
 	unlock, err := lockFile(filepath.Join(root, "lock"))
 	if err != nil {
 		return "", err
 	}
 	defer unlock()
+
+	home := filepath.Join(root, fmt.Sprintf("kafka-%s-%s-%x", opts.version(), opts.mode(), javaFilesHash()))
 	if _, err := os.Stat(home); err != nil {
-		partial, err := os.MkdirTemp(root, "partial-")
-		if err != nil {
-			return "", err
-		}
-		defer func() { _ = os.RemoveAll(partial) }()
-		if err := os.CopyFS(partial, javaFiles); err != nil {
-			return "", err
-		}
-		if err := build(partial, version); err != nil {
-			return "", err
-		}
-		if err := os.Rename(partial, home); err != nil {
+		if err := build(home, opts); err != nil {
 			return "", err
 		}
 	}
-	classPath := []string{filepath.Join(home, "java"), filepath.Join(home, "classes"), filepath.Join(home, "lib", "*")}
+
+	classPath := []string{
+		filepath.Join(home, "java", "common"), filepath.Join(home, "classes"), filepath.Join(home, "lib", "*"),
+	}
 	return strings.Join(classPath, string(os.PathListSeparator)), nil
 }
 
-// build fetches the jars into lib and compiles java into classes.
-func build(dir, version string) error {
-	classifier := "test" // of the jar with a remote tier in a folder
-	if version == realKafkaVersion {
-		classifier = "test-fixtures"
+func javaFilesHash() []byte {
+	hash := sha256.New()
+	names, _ := fs.Glob(javaFiles, "java/*/*") // reading embedded files cannot fail
+	for _, name := range names {
+		text, _ := javaFiles.ReadFile(name)
+		_, _ = hash.Write(text)
 	}
-	sources, err := filepath.Glob(filepath.Join(dir, "java", "*.java"))
+
+	return hash.Sum(nil)[:6]
+}
+
+// build downloads the jars to home/lib and compiles our sources to home/classes. It creates home only on success.
+func build(home string, opts RealOptions) error {
+	dir, err := os.MkdirTemp(filepath.Dir(home), "partial-")
 	if err != nil {
 		return err
 	}
-	if err := runTool(dir, "mvn", "-q", "-B", "-f", "java/pom.xml", "dependency:copy-dependencies",
-		"-DoutputDirectory="+filepath.Join(dir, "lib"), "-Dkafka.version="+version, "-Dtier.classifier="+classifier,
-	); err != nil {
+	defer func() { _ = os.RemoveAll(dir) }()
+
+	if err := os.CopyFS(dir, javaFiles); err != nil {
 		return err
 	}
-	options := []string{"--release", "17", "-proc:none", "-d", "classes", "-cp", "lib/*"}
-	return runTool(dir, "javac", append(options, sources...)...)
+
+	classifier := "test" // of the jar that contains LocalTieredStorage
+	if opts.version() == realKafkaVersion {
+		classifier = "test-fixtures"
+	}
+	err = runTool(dir, "mvn", "-q", "-B", "-f", "java/"+opts.mode()+"/pom.xml", "dependency:copy-dependencies",
+		"-DoutputDirectory="+filepath.Join(dir, "lib"), "-Dkafka.version="+opts.version(),
+		"-Dtier.classifier="+classifier)
+	if err != nil {
+		return err
+	}
+
+	arguments := []string{"--release", "17", "-proc:none", "-d", "classes", "-cp", "lib/*"}
+	for _, folder := range []string{"common", opts.mode()} {
+		sources, _ := fs.Glob(javaFiles, "java/"+folder+"/*.java")
+		arguments = append(arguments, sources...)
+	}
+	if err := runTool(dir, "javac", arguments...); err != nil {
+		return err
+	}
+
+	return os.Rename(dir, home)
 }
 
 func runTool(dir, program string, arguments ...string) error {
@@ -105,16 +123,22 @@ func runTool(dir, program string, arguments ...string) error {
 // javaArguments run nodes with these property files. A test's cluster lives for seconds: it never earns back the second
 // compiler or a concurrent collector.
 func javaArguments(classPath string, opts RealOptions, cluster string, files []string) []string {
+	arguments := []string{
+		"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx384m",
+		// Kafka reads no key set that is not named here too.
+		"-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=file://" + filepath.Join(filepath.Dir(files[0]), "keys.json"),
+		"-cp", classPath, "kafkastorage.Main",
+	}
+	if opts.ZooKeeper {
+		return append(arguments, files...)
+	}
+
 	policy := "event_streams"
 	if opts.Policy == "kafka" {
 		policy = opts.Policy
 	}
-	return append([]string{
-		"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx384m",
-		// Kafka reads no key set that is not named here too.
-		"-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=file://" + filepath.Join(filepath.Dir(files[0]), "keys.json"),
-		"-cp", classPath, "kafkastorage.Main", cluster, policy,
-	}, files...)
+
+	return slices.Concat(arguments, []string{cluster, policy}, files)
 }
 
 // clusterID returns a new id in Kafka's form: 16 bytes as base64 for URLs.

@@ -8,14 +8,15 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"maps"
 	"math/big"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
 const realRequestPatience = 30 * time.Second
@@ -36,20 +37,25 @@ type PolicyView struct {
 // SetCapacity sets the capacity that the policy enforces from now on; 0 enforces nothing.
 func (r *Real) SetCapacity(tb testing.TB, bytes int64) {
 	tb.Helper()
-	r.ask(tb, http.MethodPut, "/capacity", strconv.FormatInt(bytes, 10))
+	r.ask(tb, "/capacity", strconv.FormatInt(bytes, 10))
 }
 
 // Settle waits until every broker has read all that the controller has written.
 func (r *Real) Settle(tb testing.TB) {
 	tb.Helper()
-	r.ask(tb, http.MethodGet, "/settled", "")
+	if r.opts.ZooKeeper {
+		settleZooKeeper(tb, r)
+		return
+	}
+
+	r.ask(tb, "/settled", "")
 }
 
 // JudgePartitions returns the policy's refusal of a topic with this many partitions, or "". Kafka itself asks no policy
 // when partitions are added.
 func (r *Real) JudgePartitions(tb testing.TB, topic string, partitions int64) (refusal string) {
 	tb.Helper()
-	return string(r.ask(tb, http.MethodPut, "/judge", fmt.Sprintf("%s %d", topic, partitions)))
+	return string(r.ask(tb, "/judge", fmt.Sprintf("%s %d", topic, partitions)))
 }
 
 // PolicyReserved returns what the policy counts now, all finished requests included; without a policy, what that of
@@ -60,7 +66,7 @@ func (r *Real) PolicyReserved(tb testing.TB) PolicyView {
 		Total  *big.Int
 		Topics map[string]string
 	}
-	if err := json.Unmarshal(r.ask(tb, http.MethodGet, "/reserved", ""), &answer); err != nil {
+	if err := json.Unmarshal(r.ask(tb, "/reserved", ""), &answer); err != nil {
 		tb.Fatal(err)
 	}
 	view := PolicyView{Total: answer.Total, Topics: map[string]PolicyTopic{}}
@@ -74,27 +80,42 @@ func (r *Real) PolicyReserved(tb testing.TB) PolicyView {
 // Reset makes a shared cluster as good as new: no topics, no capacity.
 func (r *Real) Reset(tb testing.TB) {
 	tb.Helper()
-	r.SetCapacity(tb, 0)
-	admin := r.Admin(tb)
+	if !r.opts.ZooKeeper {
+		r.SetCapacity(tb, 0)
+	}
+
+	client := newClient(tb, r.brokers)
 	if err := realPoll(realRequestPatience, func() (bool, error) {
-		topics := slices.Collect(maps.Keys(r.PolicyReserved(tb).Topics))
+		r.Settle(tb)
+		metadata, err := kmsg.NewPtrMetadataRequest().RequestWith(tb.Context(), client)
+		if err != nil {
+			return false, err
+		}
+
+		var topics []string
+		for _, topic := range metadata.Topics {
+			if !strings.HasPrefix(*topic.Topic, "__") {
+				topics = append(topics, *topic.Topic)
+			}
+		}
 		if len(topics) == 0 {
 			return true, nil
 		}
-		_, err := admin.DeleteTopics(tb.Context(), topics...)
+
+		_, err = kadm.NewClient(client).DeleteTopics(tb.Context(), topics...)
 		return false, err
 	}); err != nil {
 		tb.Fatalf("kafkatest: deleting all topics: %v", err)
 	}
 }
 
-// ask sends a request to the control server (java/Control.java), on a connection of its own, so that a test that looks
+// ask sends a request to the control server (ControlServer.java), on a connection of its own, so that a test that looks
 // for leaked goroutines finds none.
-func (r *Real) ask(tb testing.TB, method, path, body string) []byte {
+func (r *Real) ask(tb testing.TB, path, body string) []byte {
 	tb.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), realRequestPatience)
 	defer cancel()
-	request, err := http.NewRequestWithContext(ctx, method, r.control+path, strings.NewReader(body))
+	request, err := http.NewRequestWithContext(ctx, http.MethodPost, r.control+path, strings.NewReader(body))
 	if err != nil {
 		tb.Fatal(err)
 	}

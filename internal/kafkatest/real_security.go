@@ -4,6 +4,7 @@
 package kafkatest
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -62,15 +63,49 @@ func (r *Real) Security(tb testing.TB) *RealSecurity {
 	return r.security
 }
 
-// secure makes keys and certificates for a node and adds the listeners to its properties.
-func secure(properties map[string]string, ports []int, dir string) (*RealSecurity, error) {
+// secure adds an authorizer and the secure listeners to a node's properties.
+func secure(opts RealOptions, properties map[string]string, ports []int, dir string) (*RealSecurity, error) {
+	s := &RealSecurity{addresses: map[string]string{}}
+	properties["super.users"] = "User:ANONYMOUS;User:" + UserRoot + ";User:CN=" + UserRoot
+
+	if opts.ZooKeeper {
+		// PEM key stores require Kafka 2.7, and OAuth token validation 3.1.
+		properties["authorizer.class.name"] = "kafka.security.authorizer.AclAuthorizer"
+		s.addListener(properties, ListenerSASL, ports[0])
+		enablePasswords(properties, ListenerSASL)
+		return s, nil
+	}
+
+	properties["authorizer.class.name"] = "org.apache.kafka.metadata.authorizer.StandardAuthorizer"
+	for i, listener := range securityListeners {
+		s.addListener(properties, listener, ports[i])
+	}
+	for _, listener := range []string{ListenerSASL, ListenerSASLTLS} {
+		enablePasswords(properties, listener)
+		enableOAuth(properties, listener)
+	}
+
+	return s, s.addKeys(properties, dir)
+}
+
+func (s *RealSecurity) addListener(properties map[string]string, listener string, port int) {
+	protocols := map[string]string{ListenerSASL: "SASL_PLAINTEXT", ListenerSASLTLS: "SASL_SSL"}
+	s.addresses[listener] = fmt.Sprintf("127.0.0.1:%d", port)
+
+	properties["listeners"] += "," + listener + "://" + s.addresses[listener]
+	properties["advertised.listeners"] += "," + listener + "://" + s.addresses[listener]
+	properties["listener.security.protocol.map"] += "," + listener + ":" + cmp.Or(protocols[listener], "SSL")
+}
+
+// addKeys writes certificates and a token signing key to dir, and configures a node to use them.
+func (s *RealSecurity) addKeys(properties map[string]string, dir string) error {
 	authority, err := NewAuthority("test root")
 	if err != nil {
-		return nil, err
+		return err
 	}
 	signer, err := newTokenSigner()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	files := map[string]string{"ca.pem": authority.PEM, "keys.json": signer.keySet()}
 	for _, name := range []string{"server.pem", "expired.pem"} {
@@ -78,28 +113,17 @@ func secure(properties map[string]string, ports []int, dir string) (*RealSecurit
 			Name: "broker", Hosts: []string{"localhost", "127.0.0.1"}, Expired: name == "expired.pem",
 		})
 		if err != nil {
-			return nil, err
+			return err
 		}
 		files[name] = certificate.Key + certificate.PEM // the order in which Kafka reads them (KIP-651)
 	}
 	for name, content := range files {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
-			return nil, err
+			return err
 		}
 	}
 
-	s := &RealSecurity{Authority: authority, Signer: signer, addresses: map[string]string{}}
-	protocols := map[string]string{ListenerSASL: "SASL_PLAINTEXT", ListenerSASLTLS: "SASL_SSL"}
-	for i, listener := range securityListeners {
-		s.addresses[listener] = fmt.Sprintf("127.0.0.1:%d", ports[i])
-		properties["listeners"] += "," + listener + "://" + s.addresses[listener]
-		properties["advertised.listeners"] += "," + listener + "://" + s.addresses[listener]
-		protocol := protocols[listener]
-		if protocol == "" {
-			protocol = "SSL"
-		}
-		properties["listener.security.protocol.map"] += "," + listener + ":" + protocol
-	}
+	s.Authority, s.Signer = authority, signer
 	maps.Copy(properties, map[string]string{
 		"ssl.keystore.type":                           "PEM",
 		"ssl.keystore.location":                       filepath.Join(dir, "server.pem"),
@@ -108,29 +132,36 @@ func secure(properties map[string]string, ports []int, dir string) (*RealSecurit
 		"listener.name.mutual.ssl.client.auth":        "required",
 		"listener.name.expired.ssl.keystore.type":     "PEM",
 		"listener.name.expired.ssl.keystore.location": filepath.Join(dir, "expired.pem"),
-		"authorizer.class.name":                       "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-		"super.users":                                 "User:ANONYMOUS;User:" + UserRoot + ";User:CN=" + UserRoot,
 		"sasl.oauthbearer.jwks.endpoint.url":          "file://" + filepath.Join(dir, "keys.json"),
 		"sasl.oauthbearer.expected.audience":          "kafka",
 		"sasl.oauthbearer.expected.issuer":            "test",
 	})
-	const security = "org.apache.kafka.common.security."
-	plain := security + "plain.PlainLoginModule required"
+
+	return nil
+}
+
+const securityPackage = "org.apache.kafka.common.security."
+
+func enablePasswords(properties map[string]string, listener string) {
+	plain := securityPackage + "plain.PlainLoginModule required"
 	for _, user := range users {
-		plain += fmt.Sprintf(" user_%s=\"%s\"", user, strings.ReplaceAll(Password(user), `"`, `\"`))
+		plain += fmt.Sprintf(" user_%s=%q", user, Password(user))
 	}
-	for _, listener := range []string{ListenerSASL, ListenerSASLTLS} {
-		prefix, oauth := "listener.name."+strings.ToLower(listener)+".", security+"oauthbearer.OAuthBearer"
-		maps.Copy(properties, map[string]string{
-			prefix + "sasl.enabled.mechanisms":                        "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER",
-			prefix + "plain.sasl.jaas.config":                         plain + ";",
-			prefix + "scram-sha-256.sasl.jaas.config":                 security + "scram.ScramLoginModule required;",
-			prefix + "scram-sha-512.sasl.jaas.config":                 security + "scram.ScramLoginModule required;",
-			prefix + "oauthbearer.sasl.jaas.config":                   oauth + "LoginModule required;",
-			prefix + "oauthbearer.sasl.server.callback.handler.class": oauth + "ValidatorCallbackHandler",
-		})
-	}
-	return s, nil
+
+	prefix := "listener.name." + strings.ToLower(listener) + "."
+	properties[prefix+"sasl.enabled.mechanisms"] = "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512"
+	properties[prefix+"plain.sasl.jaas.config"] = plain + ";"
+	properties[prefix+"scram-sha-256.sasl.jaas.config"] = securityPackage + "scram.ScramLoginModule required;"
+	properties[prefix+"scram-sha-512.sasl.jaas.config"] = securityPackage + "scram.ScramLoginModule required;"
+}
+
+func enableOAuth(properties map[string]string, listener string) {
+	const oauth = securityPackage + "oauthbearer.OAuthBearer"
+
+	prefix := "listener.name." + strings.ToLower(listener) + "."
+	properties[prefix+"sasl.enabled.mechanisms"] += ",OAUTHBEARER"
+	properties[prefix+"oauthbearer.sasl.jaas.config"] = oauth + "LoginModule required;"
+	properties[prefix+"oauthbearer.sasl.server.callback.handler.class"] = oauth + "ValidatorCallbackHandler"
 }
 
 // AddScramUsers gives the users their SCRAM credentials.

@@ -34,7 +34,7 @@ type SeparateNode struct {
 func StartSeparate(tb testing.TB, opts RealOptions) *Separate {
 	tb.Helper()
 	RequireReal(tb)
-	classPath, err := installKafka(opts.version())
+	classPath, err := installKafka(opts)
 	if err != nil {
 		tb.Fatalf("kafkatest: %v", err)
 	}

@@ -5,9 +5,6 @@ package kafkastorage;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.ByteArrayOutputStream;
-import java.io.FileInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,18 +26,17 @@ import org.apache.kafka.common.utils.Time;
 public final class Main {
     /** Nothing of a test's cluster is kept, so nobody waits for the last vote of a dissolving quorum (5 s). */
     private static final long STOP_SECONDS = Long.getLong("kafkastorage.stop.seconds", 1);
-    private static final long HALT_SECONDS = 10;
 
     private Main() {
     }
 
     public static void main(String[] args) throws Exception {
-        endWithInput();
+        Launcher.exitWhenInputCloses();
         String cluster = args[0];
         List<String> files = Arrays.asList(args).subList(2, args.length);
         List<Properties> nodes = new ArrayList<>();
         for (String file : files) {
-            nodes.add(load(file));
+            nodes.add(Launcher.load(file));
             format(cluster, file);
         }
         Lookup lookup = new Lookup(bootstrap(nodes), nodes.get(0).getProperty("node.id"));
@@ -102,36 +98,5 @@ public final class Main {
         return nodes.stream().flatMap(node -> Arrays.stream(node.getProperty("advertised.listeners").split(",")))
             .filter(listener -> listener.startsWith("PLAINTEXT://"))
             .map(listener -> listener.substring("PLAINTEXT://".length())).collect(Collectors.joining(","));
-    }
-
-    private static Properties load(String file) throws IOException {
-        Properties properties = new Properties();
-        try (InputStream in = new FileInputStream(file)) {
-            properties.load(in);
-        }
-        return properties;
-    }
-
-    private static void endWithInput() {
-        Thread watcher = new Thread(() -> {
-            try {
-                while (System.in.read() >= 0) {
-                    // Only the end counts.
-                }
-            } catch (IOException e) {
-                // As good as the end.
-            }
-            Thread exit = new Thread(() -> System.exit(0));
-            exit.setDaemon(true);
-            exit.start();
-            try {
-                exit.join(TimeUnit.SECONDS.toMillis(HALT_SECONDS));
-            } catch (InterruptedException e) {
-                // Halt at once, then.
-            }
-            Runtime.getRuntime().halt(2);
-        }, "end-with-input");
-        watcher.setDaemon(true);
-        watcher.start();
     }
 }

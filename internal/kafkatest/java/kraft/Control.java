@@ -1,0 +1,43 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package kafkastorage;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** A loopback HTTP server through which a test sets the capacity and reads what the policy counts. */
+final class Control {
+    private Control() {
+    }
+
+    /** Starts the server on a free port and returns it. */
+    static HttpServer start() throws IOException {
+        return ControlServer.start(Map.of(
+            "/reserved", body -> reserved(),
+            "/capacity", body -> {
+                ReservedStorage.capacity(new BigInteger(body));
+                return "{}";
+            },
+            "/judge", body -> {
+                String[] words = body.split(" ");
+                return ReservedStorage.judgePartitions(words[0], Integer.parseInt(words[1]));
+            },
+            "/settled", body -> {
+                Nodes.awaitMetadata();
+                return "{}";
+            }));
+    }
+
+    private static String reserved() {
+        Map<String, Reservation> all = new TreeMap<>(ReservedStorage.live());
+        // Topic names are letters, digits, dot, underscore and hyphen: nothing to escape.
+        String topics = all.entrySet().stream().map(e -> "\"" + e.getKey() + "\":\"" + e.getValue() + "\"")
+            .collect(Collectors.joining(","));
+        return "{\"total\":" + ReservedStorage.total(all) + ",\"topics\":{" + topics + "}}";
+    }
+}
