@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: MPL-2.0
 
 // Command report reads `go test -json` and prints the packages' results, the output of failed tests, and why tests were
-// skipped. With CI=true none may be.
+// skipped. With CI=true a skip is a failure, unless the test needs a newer Terraform.
 package main
 
 import (
@@ -13,6 +13,9 @@ import (
 	"slices"
 	"strings"
 )
+
+// versionSkip is part of the reason given by tfversion.SkipBelow and tftest.SkipBelow.
+const versionSkip = "is below minimum version"
 
 type event struct{ Action, Package, Test, Output string }
 
@@ -63,7 +66,7 @@ func main() {
 	code := 0
 	for _, reason := range slices.Sorted(maps.Keys(skipped)) {
 		fmt.Printf("skipped: %s: %s\n", reason, strings.Join(skipped[reason], ", "))
-		if os.Getenv("CI") == "true" {
+		if os.Getenv("CI") == "true" && !strings.Contains(reason, versionSkip) {
 			code = 1
 		}
 	}

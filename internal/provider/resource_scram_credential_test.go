@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -37,15 +36,8 @@ func init() {
 // onWriteOnly is a workspace on a Terraform that has write-only attributes.
 func onWriteOnly(t *testing.T, head string) *tftest.Workspace {
 	t.Helper()
-	w := tftest.WithProvider(t, head)
-	if version := w.MustRun(
-		tftest.Success,
-		"version",
-	).Text; regexp.MustCompile(`Terraform v1\.([89]|10)\.`).
-		MatchString(version) {
-		t.Skip("password_wo needs Terraform 1.11")
-	}
-	return w
+	tftest.SkipBelow(t, "1.11.0")
+	return tftest.WithProvider(t, head)
 }
 
 // user is one credential; body is more of it.

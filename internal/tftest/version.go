@@ -1,0 +1,43 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package tftest
+
+import (
+	"encoding/json"
+	"os"
+	"os/exec"
+	"sync"
+	"testing"
+
+	"github.com/hashicorp/go-version"
+)
+
+var cliVersion = sync.OnceValues(func() (*version.Version, error) {
+	command := exec.Command("terraform", "version", "-json")
+	command.Env = append(os.Environ(), "CHECKPOINT_DISABLE=1", "TF_CLI_CONFIG_FILE="+os.DevNull)
+	output, err := command.Output()
+	if err != nil {
+		return nil, err
+	}
+
+	var reported struct {
+		Version string `json:"terraform_version"`
+	}
+	if err := json.Unmarshal(output, &reported); err != nil {
+		return nil, err
+	}
+	return version.NewVersion(reported.Version)
+})
+
+// SkipBelow skips a test that needs a newer Terraform or OpenTofu than the one on PATH. CI accepts such a skip.
+func SkipBelow(t *testing.T, minimum string) {
+	t.Helper()
+	current, err := cliVersion()
+	if err != nil {
+		t.Fatalf("terraform version: %v", err)
+	}
+	if current.LessThan(version.Must(version.NewVersion(minimum))) {
+		t.Skipf("Terraform CLI version %s is below minimum version %s", current, minimum)
+	}
+}
