@@ -23,13 +23,13 @@ import (
 // session is what one provider configuration shares between all calls of its process: the client, the first reading of
 // the cluster, the ledger, and what has been planned and changed so far. It is safe for concurrent use.
 type session struct {
-	settings providerconfig.Settings
-	client   *kafka.Client // nil where no servers are configured, or they are not known yet
-	applying bool          // Terraform allows deferrals; see applies
-	topics   *nameUse      // of kafkastorage_topic
-	tiers    *nameUse      // of kafkastorage_topic_tiered_storage
-	clients  *nameUse      // of access, credentials and client quotas
-	access   accessCalls   // what the calls that concern ACLs share
+	settings      providerconfig.Settings
+	client        *kafka.Client // nil where no servers are configured, or they are not known yet
+	mayBeApplying bool          // see applies
+	topics        *nameUse      // of kafkastorage_topic
+	tiers         *nameUse      // of kafkastorage_topic_tiered_storage
+	clients       *nameUse      // of access, credentials and client quotas
+	access        accessCalls   // what the calls that concern ACLs share
 
 	reporter  *reporter
 	guard     *topicGuard
@@ -54,14 +54,14 @@ type planned struct {
 var errNoServers = errors.New("no bootstrap servers are configured")
 
 // newSession makes a session without touching the network.
-func newSession(settings providerconfig.Settings, version string, applying bool) (*session, error) {
+func newSession(settings providerconfig.Settings, version string, mayBeApplying bool) (*session, error) {
 	s := &session{
-		settings: settings,
-		planned:  map[string]planned{},
-		applying: applying,
-		topics:   newNameUse(),
-		tiers:    newNameUse(),
-		clients:  newNameUse(),
+		settings:      settings,
+		planned:       map[string]planned{},
+		mayBeApplying: mayBeApplying,
+		topics:        newNameUse(),
+		tiers:         newNameUse(),
+		clients:       newNameUse(),
 	}
 	s.reporter = &reporter{session: s, told: map[string]bool{}}
 	s.guard = &topicGuard{session: s}
@@ -117,10 +117,10 @@ func (s *session) open(ctx context.Context) (*cluster, error) {
 	return s.cluster, nil
 }
 
-// applies says that this process applies a plan. Terraform allows deferrals there, but Stacks allow them in plans too;
-// only a plan refreshes resources.
+// applies guesses whether this process applies a plan; the plugin protocol does not say. The guess can be wrong in both
+// directions, so use it only to avoid repeating a message of the plan, never to allow a change.
 func (s *session) applies() bool {
-	return s.applying && !s.topics.refreshes() && !s.clients.refreshes()
+	return s.mayBeApplying && !s.topics.refreshes() && !s.clients.refreshes()
 }
 
 // plan records what a call plans for a topic, and returns all that is planned for it so far.
