@@ -26,9 +26,9 @@ const (
 
 // What ACLs use for "all".
 const (
-	Everybody = "User:*"
-	Anything  = "*"   // any host, or any name
-	AllOf     = "all" // operations
+	AnyPrincipal = "User:*"
+	Wildcard     = "*"   // any host, or any name
+	OperationAll = "all" // operations
 )
 
 // Identity is whom ACLs are about, and whether they allow or deny.
@@ -50,8 +50,8 @@ type ACL struct {
 // Set is a set of ACLs.
 type Set map[ACL]bool
 
-// Without returns the ACLs that are not in another set.
-func (s Set) Without(other Set) Set {
+// Difference returns the ACLs that are not in another set.
+func (s Set) Difference(other Set) Set {
 	return s.only(func(acl ACL) bool { return !other[acl] })
 }
 
@@ -60,16 +60,16 @@ func (s Set) In(all All) Set {
 	return s.only(func(acl ACL) bool { return all[acl.Identity][acl] })
 }
 
-// And returns the ACLs of both sets.
-func (s Set) And(other Set) Set {
+// Union returns the ACLs of both sets.
+func (s Set) Union(other Set) Set {
 	both := make(Set, len(s)+len(other))
 	maps.Copy(both, s)
 	maps.Copy(both, other)
 	return both
 }
 
-// Of returns the ACLs on one type of resources.
-func (s Set) Of(kind Type) Set {
+// OfType returns the ACLs on one type of resources.
+func (s Set) OfType(kind Type) Set {
 	return s.only(func(acl ACL) bool { return acl.Type == kind })
 }
 
@@ -119,8 +119,8 @@ func (a ACL) String() string {
 // star, one backslash more makes it a part of the name, and the name's own backslashes are doubled.
 func (a ACL) Text() string {
 	switch {
-	case a.Name == Anything && !a.Prefixed:
-		return Anything
+	case a.Name == Wildcard && !a.Prefixed:
+		return Wildcard
 	case a.Prefixed:
 		return a.Name + trailingBackslashes(a.Name) + "*"
 	}
@@ -155,7 +155,7 @@ func (a ACL) covers(kind Type, name string) bool {
 	case a.Prefixed:
 		return strings.HasPrefix(name, a.Name)
 	}
-	return a.Name == name || a.Name == Anything
+	return a.Name == name || a.Name == Wildcard
 }
 
 // Uncovered returns those names that no ACL is about.
@@ -174,6 +174,6 @@ func (a All) Uncovered(kind Type, names []string) []string {
 				return true
 			}
 		}
-		return covered[ACL{Name: name, Prefixed: true}] || covered[ACL{Name: name}] || covered[ACL{Name: Anything}]
+		return covered[ACL{Name: name, Prefixed: true}] || covered[ACL{Name: name}] || covered[ACL{Name: Wildcard}]
 	})
 }

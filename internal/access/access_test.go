@@ -81,7 +81,7 @@ func TestCheckMeaning_WantsHostsAsKafkaWritesThem(t *testing.T) {
 		"*": "", "0.0.0.0": "", "10.0.100.1": "", "2001:db8::/32": "", "2001:db8:0:0:0:0:0:100": "",
 		"::1": `"0:0:0:0:0:0:0:1"`, "2001:0DB8::A0": `"2001:db8:0:0:0:0:0:a0"`, "::ffff:10.0.0.1": `"10.0.0.1"`,
 	} {
-		acl := ACL{Identity: Identity{Host: host}, Type: Topics, Operation: AllOf}
+		acl := ACL{Identity: Identity{Host: host}, Type: Topics, Operation: OperationAll}
 		problems := fmt.Sprint(CheckMeaning(Set{acl: true}))
 		if !strings.Contains(problems, cure) || (problems == "[]") != (cure == "") {
 			t.Errorf("%s: %s", host, problems)
@@ -96,7 +96,7 @@ func randomSet(random *rand.Rand) Set {
 	for range random.IntN(6) {
 		acls[ACL{
 			Identity: Identity{
-				Principal: one(Everybody, "User:a", "User:b"), Deny: random.IntN(3) == 0,
+				Principal: one(AnyPrincipal, "User:a", "User:b"), Deny: random.IntN(3) == 0,
 				Host: one("*", "*", "10.0.0.1", "10.0.0.0/24", "10.0.0.0/8", "::1"),
 			},
 			Type: Topics, Operation: one("all", "read", "write", "describe", "alter_configs"), Name: "t",
@@ -110,11 +110,11 @@ func TestWho_SaysWhatTheACLsSay(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
 	for range 3000 {
 		acls := randomSet(random)
-		entries := acls.Who(Topics)
+		entries := acls.Permissions(Topics)
 		for _, principal := range []string{"User:a", "User:c"} {
 			for _, host := range []string{"10.0.0.1", "10.0.0.2", "10.1.0.1", "::1", "::2"} {
 				shown := find(entries, principal, host)
-				for _, operation := range meaningful[Topics] {
+				for _, operation := range supportedOperations[Topics] {
 					if acls.Allows(principal, host, operation) != slices.Contains(shown, operation) {
 						t.Fatalf("%s from %s, %s: %v\n%v", principal, host, operation, entries, acls.Sorted())
 					}

@@ -14,9 +14,9 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 )
 
-// meaningful are the operations that Kafka asks for, by the type of resource (AclEntry.supportedOperations, Kafka 4.4).
+// supportedOperations are the operations that Kafka asks for, by the type of resource (AclEntry.supportedOperations, Kafka 4.4).
 // It accepts the others too, and they have no effect.
-var meaningful = map[Type][]string{
+var supportedOperations = map[Type][]string{
 	Topics: {
 		"alter", "alter_configs", "create", "delete", "describe", "describe_configs", "read", "write",
 	},
@@ -30,15 +30,17 @@ var meaningful = map[Type][]string{
 }
 
 // Operations lists what can be allowed on a type of resource.
-func Operations(kind Type) []string { return append([]string{AllOf}, meaningful[kind]...) }
+func Operations(kind Type) []string {
+	return append([]string{OperationAll}, supportedOperations[kind]...)
+}
 
 // CheckOperation refuses what is no operation of Kafka's, or is written in another way.
 func CheckOperation(kind Type, operation string) []problem.Problem {
-	all := slices.Concat(slices.Collect(maps.Values(meaningful))...)
+	all := slices.Concat(slices.Collect(maps.Values(supportedOperations))...)
 	plain := func(name string) string {
 		return strings.NewReplacer("_", "", "-", "", " ", "").Replace(strings.ToLower(name))
 	}
-	for _, known := range append(all, AllOf) {
+	for _, known := range append(all, OperationAll) {
 		if known == operation {
 			return nil
 		} else if plain(known) == plain(operation) {
@@ -69,7 +71,7 @@ func CheckPrincipal(principal string) []problem.Problem {
 func CheckHost(host string) []problem.Problem {
 	_, noAddress := netip.ParseAddr(host)
 	_, noRange := netip.ParsePrefix(host)
-	if host == Anything || noAddress == nil || noRange == nil {
+	if host == Wildcard || noAddress == nil || noRange == nil {
 		return nil
 	}
 	return []problem.Problem{problem.Errorf("host", "Invalid host",

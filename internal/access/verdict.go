@@ -11,9 +11,9 @@ import (
 	"strings"
 )
 
-// implying are the operations that include others, where they are allowed (StandardAuthorizerData, Kafka 4.4). To deny
+// impliedBy are the operations that include others, where they are allowed (StandardAuthorizerData, Kafka 4.4). To deny
 // one denies nothing else.
-var implying = map[string][]string{
+var impliedBy = map[string][]string{
 	"describe":         {"read", "write", "delete", "alter"},
 	"describe_configs": {"alter_configs"},
 }
@@ -22,11 +22,11 @@ var implying = map[string][]string{
 func (s Set) Allows(principal, host, operation string) bool {
 	allowed := false
 	for acl := range s {
-		if !acl.binds(principal, host) {
+		if !acl.matches(principal, host) {
 			continue
 		}
-		if acl.Operation == operation || acl.Operation == AllOf ||
-			!acl.Deny && slices.Contains(implying[operation], acl.Operation) {
+		if acl.Operation == operation || acl.Operation == OperationAll ||
+			!acl.Deny && slices.Contains(impliedBy[operation], acl.Operation) {
 			if acl.Deny {
 				return false
 			}
@@ -36,13 +36,13 @@ func (s Set) Allows(principal, host, operation string) bool {
 	return allowed
 }
 
-// binds says whether an ACL is about a client, or about all clients of a range of addresses.
-func (i Identity) binds(principal, host string) bool {
-	if i.Principal != principal && i.Principal != Everybody {
+// matches says whether an ACL is about a client, or about all clients of a range of addresses.
+func (i Identity) matches(principal, host string) bool {
+	if i.Principal != principal && i.Principal != AnyPrincipal {
 		return false
 	}
 	hosts, inside := addresses(i.Host), addresses(host)
-	return i.Host == Anything || i.Host == host || inside.Bits() >= hosts.Bits() && hosts.Contains(inside.Addr())
+	return i.Host == Wildcard || i.Host == host || inside.Bits() >= hosts.Bits() && hosts.Contains(inside.Addr())
 }
 
 // addresses are those that a host stands for; the zero value for all, and for what is no address.
@@ -54,8 +54,8 @@ func addresses(host string) netip.Prefix {
 	return some
 }
 
-// Entry is what a client may do with a resource.
-type Entry struct {
+// Permission is what a client may do with a resource.
+type Permission struct {
 	Principal, Host string
 	Operations      []string // those that are allowed in the end
 	Names           []string // of the ACLs that this comes from, as a configuration has them
@@ -69,7 +69,7 @@ func (s Set) Principals() []string {
 
 // clients are whom the ACLs tell apart, from the general to the special: everybody comes first, and all hosts.
 func (s Set) clients() (principals, hosts []string) {
-	principals, hosts = []string{Everybody}, []string{Anything}
+	principals, hosts = []string{AnyPrincipal}, []string{Wildcard}
 	for _, acl := range s.Sorted() {
 		if !slices.Contains(principals, acl.Principal) {
 			principals = append(principals, acl.Principal)
@@ -83,22 +83,22 @@ func (s Set) clients() (principals, hosts []string) {
 	return principals, hosts
 }
 
-// Who lists who may do what with a resource of a type, from the ACLs that cover it. For a client, the last entry counts
+// Permissions lists who may do what with a resource of a type, from the ACLs that cover it. For a client, the last entry counts
 // that is about it.
-func (s Set) Who(kind Type) []Entry {
-	var entries []Entry
+func (s Set) Permissions(kind Type) []Permission {
+	var entries []Permission
 	principals, hosts := s.clients()
 	sorted := s.Sorted()
 	for _, principal := range principals {
 		for _, host := range hosts {
-			entry := Entry{Principal: principal, Host: host, Operations: []string{}}
-			for _, operation := range meaningful[kind] {
+			entry := Permission{Principal: principal, Host: host, Operations: []string{}}
+			for _, operation := range supportedOperations[kind] {
 				if s.Allows(principal, host, operation) {
 					entry.Operations = append(entry.Operations, operation)
 				}
 			}
 			for _, acl := range sorted {
-				if acl.binds(principal, host) && !slices.Contains(entry.Names, acl.Text()) {
+				if acl.matches(principal, host) && !slices.Contains(entry.Names, acl.Text()) {
 					entry.Names = append(entry.Names, acl.Text())
 				}
 			}
@@ -111,9 +111,9 @@ func (s Set) Who(kind Type) []Entry {
 }
 
 // find returns what the entries let a client do.
-func find(entries []Entry, principal, host string) []string {
+func find(entries []Permission, principal, host string) []string {
 	for _, entry := range slices.Backward(entries) {
-		if (Identity{Principal: entry.Principal, Host: entry.Host}).binds(principal, host) {
+		if (Identity{Principal: entry.Principal, Host: entry.Host}).matches(principal, host) {
 			return entry.Operations
 		}
 	}
@@ -121,12 +121,12 @@ func find(entries []Entry, principal, host string) []string {
 }
 
 // String is the entry as a line.
-func (e Entry) String() string {
+func (e Permission) String() string {
 	who := e.Principal
-	if who == Everybody {
+	if who == AnyPrincipal {
 		who = "Everybody"
 	}
-	if e.Host != Anything {
+	if e.Host != Wildcard {
 		who += " from " + e.Host
 	}
 	operations := cmp.Or(strings.Join(e.Operations, ", "), "nothing")
@@ -138,7 +138,7 @@ func (e Entry) String() string {
 // only counts for what is before.
 func Loses(before, after Set, isOpen bool, principal string) (some, all bool) {
 	kept := false
-	_, hosts := before.And(after).clients()
+	_, hosts := before.Union(after).clients()
 	for _, host := range hosts {
 		had := isOpen && len(before) == 0 || before.Allows(principal, host, "alter")
 		has := after.Allows(principal, host, "alter")

@@ -33,7 +33,7 @@ func (c *Client) Access() *Access { return &Access{client: c} }
 
 // aclOperations are Kafka's operations by their codes (AclOperation, Kafka 4.4), of which the client library lacks one.
 var aclOperations = []string{
-	2: access.AllOf, "read", "write", "create", "delete", "alter", "describe", "cluster_action", "describe_configs",
+	2: access.OperationAll, "read", "write", "create", "delete", "alter", "describe", "cluster_action", "describe_configs",
 	"alter_configs", "idempotent_write", "create_tokens", "describe_tokens", "two_phase_commit",
 }
 
@@ -164,7 +164,7 @@ func (a *Access) Change(ctx context.Context, add, take access.Set) error {
 		return err
 	}
 	identities := map[access.Identity]bool{}
-	for acl := range add.And(take) {
+	for acl := range add.Union(take) {
 		identities[acl.Identity] = true
 	}
 	for identity := range identities {

@@ -11,8 +11,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// EveryoneElse is the name that stands for all whom no quota names. A user who is really called so cannot be named.
-const EveryoneElse = "<default>"
+// DefaultEntity is the name that stands for all whom no quota names. A user who is really called so cannot be named.
+const DefaultEntity = "<default>"
 
 // QuotaEntity is whom a client quota binds: a user, a client id, or an address, in this order. "" is none. A user and a
 // client id together are this client of this user.
@@ -34,7 +34,7 @@ func (e QuotaEntity) String() string {
 
 // named is a name in a request, which has none for [EveryoneElse].
 func named(name string) *string {
-	if name == EveryoneElse {
+	if name == DefaultEntity {
 		return nil
 	}
 	return &name
@@ -76,7 +76,7 @@ func (c *Client) ClientQuotas(ctx context.Context, of QuotaEntity) (ClientQuotas
 		var entity QuotaEntity
 		for _, part := range entry.Entity {
 			at := slices.Index(quotaParts, part.Type) // Kafka knows no others
-			if entity[at] = EveryoneElse; part.Name != nil {
+			if entity[at] = DefaultEntity; part.Name != nil {
 				entity[at] = *part.Name
 			}
 		}

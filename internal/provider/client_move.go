@@ -69,8 +69,8 @@ func (m *scramModel) parse(id string) bool {
 // quotaIDs is NAME|TYPE, as kafka_quota writes it, or NAME|user|NAME|client-id.
 var quotaIDs = regexp.MustCompile(`^(?:(.+)\|user)?(?:(?:^|\|)(.+)\|client-id)?$|^(.+)\|ip$`)
 
-func (m *quotaModel) parse(id string) bool {
-	parts := quotaIDs.FindStringSubmatch(strings.ReplaceAll(id, "entity-default|", kafka.EveryoneElse+"|"))
+func (m *clientQuotaModel) parse(id string) bool {
+	parts := quotaIDs.FindStringSubmatch(strings.ReplaceAll(id, "entity-default|", kafka.DefaultEntity+"|"))
 	if parts != nil {
 		m.setEntity(kafka.QuotaEntity(parts[1:]))
 	}
@@ -98,14 +98,14 @@ func oldText(old map[string]any, name string) types.String {
 }
 
 // moveFrom keeps the rates: they tell which ones of the entity belong to the resource.
-func (m *quotaModel) moveFrom(kind string, old map[string]any) bool {
+func (m *clientQuotaModel) moveFrom(kind string, old map[string]any) bool {
 	rates := old
 	switch kind {
 	case "kafkastorage_client_quota":
 		m.User, m.ClientID, m.IP = oldText(old, "user"), oldText(old, "client_id"), oldText(old, "ip")
 	case "kafka_quota": // https://registry.terraform.io/providers/Mongey/kafka/latest/docs/resources/quota
 		name, _ := old["entity_name"].(string)
-		m.parse(cmp.Or(name, kafka.EveryoneElse) + "|" + fmt.Sprint(old["entity_type"]))
+		m.parse(cmp.Or(name, kafka.DefaultEntity) + "|" + fmt.Sprint(old["entity_type"]))
 		rates, _ = old["config"].(map[string]any)
 	}
 	for key, into := range m.rates() {
@@ -113,5 +113,5 @@ func (m *quotaModel) moveFrom(kind string, old map[string]any) bool {
 			*into = types.Float64Value(rate)
 		}
 	}
-	return m.quotaIdentity != quotaIdentity{}
+	return m.clientQuotaIdentity != clientQuotaIdentity{}
 }

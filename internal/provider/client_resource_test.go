@@ -31,10 +31,10 @@ func TestMessages_OfClients(t *testing.T) {
 
 	user := &scramModel{Iterations: types.Int64Value(4096), Password: types.StringValue(secret)}
 	user.Username, user.Mechanism = types.StringValue("orders"), types.StringValue("SCRAM-SHA-512")
-	quota := &quotaModel{ProducerByteRate: types.Float64Value(5242880)}
+	quota := &clientQuotaModel{ProducerByteRate: types.Float64Value(5242880)}
 	quota.User = types.StringValue("orders")
 	asked := clientChange[scramModel]{given: user, isNew: true}
-	refused := append(user.write(ctx, s, asked), quota.write(ctx, s, clientChange[quotaModel]{})...)
+	refused := append(user.write(ctx, s, asked), quota.write(ctx, s, clientChange[clientQuotaModel]{})...)
 	if refused != nil {
 		t.Fatal(refused)
 	}
@@ -51,16 +51,16 @@ func TestMessages_OfClients(t *testing.T) {
 	s.settings.Platform = reservation.MSK
 	all = append(all, user.check(ctx, s, asked)...)
 
-	check := func(change func(*quotaModel)) {
+	check := func(change func(*clientQuotaModel)) {
 		other := *quota
 		change(&other)
-		all = append(all, other.check(ctx, s, clientChange[quotaModel]{isKnown: true, isNew: true})...)
+		all = append(all, other.check(ctx, s, clientChange[clientQuotaModel]{isKnown: true, isNew: true})...)
 	}
-	check(func(m *quotaModel) { m.ProducerByteRate = types.Float64Value(1048576) })
-	check(func(m *quotaModel) { m.ProducerByteRate = types.Float64Null() })
-	check(func(m *quotaModel) { m.User = types.StringValue("User:orders") })
+	check(func(m *clientQuotaModel) { m.ProducerByteRate = types.Float64Value(1048576) })
+	check(func(m *clientQuotaModel) { m.ProducerByteRate = types.Float64Null() })
+	check(func(m *clientQuotaModel) { m.User = types.StringValue("User:orders") })
 	s.clients.use("producer_byte_rate of user <default>")
-	check(func(m *quotaModel) { m.User, m.ClientID = types.StringNull(), types.StringValue("app") })
+	check(func(m *clientQuotaModel) { m.User, m.ClientID = types.StringNull(), types.StringValue("app") })
 	if slices.ContainsFunc(all, func(p problem.Problem) bool { return strings.Contains(p.Detail, secret) }) {
 		t.Error("a password is in a message")
 	}

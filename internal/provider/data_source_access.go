@@ -106,7 +106,7 @@ func (d *accessDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	model.Clients = []accessClientModel{}
 	var lines []string
 	covering := all.Covering(kind, name.ValueString())
-	for _, client := range covering.Who(kind) {
+	for _, client := range covering.Permissions(kind) {
 		model.Clients = append(model.Clients, accessClientModel{
 			Principal: types.StringValue(client.Principal), Host: types.StringValue(client.Host),
 			Operations: tfvalue.Strings(client.Operations), Names: tfvalue.Strings(client.Names),

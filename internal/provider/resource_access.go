@@ -63,7 +63,7 @@ func (r *accessResource) Schema(_ context.Context, _ resource.SchemaRequest, res
 					"`10.0.0.0/8`. Default: `*`, any address.",
 				Optional: true,
 				Computed: true,
-				Default:  stringdefault.StaticString(access.Anything),
+				Default:  stringdefault.StaticString(access.Wildcard),
 			},
 			"permission": schema.StringAttribute{
 				MarkdownDescription: "`allow` or `deny`. What is denied stays so, whoever allows it. Default: `allow`.",
@@ -163,7 +163,7 @@ func (r *accessResource) ImportState(
 		var given accessIdentity
 		resp.Diagnostics.Append(req.Identity.Get(ctx, &given)...)
 		of.Principal, of.Deny = given.Principal.ValueString(), given.Permission.ValueString() == permissionDeny
-		of.Host = cmp.Or(given.Host.ValueString(), access.Anything)
+		of.Host = cmp.Or(given.Host.ValueString(), access.Wildcard)
 	}
 	if r.session.settings.Unknown {
 		resp.Diagnostics.Append(clusterUnknown())
@@ -174,8 +174,8 @@ func (r *accessResource) ImportState(
 		return
 	}
 	var model accessModel
-	model.about(of)
-	if !model.show(all[of]) {
+	model.setIdentity(of)
+	if !model.setACLs(all[of]) {
 		resp.Diagnostics.AddError("Access to import was not found", model.String()+": the cluster has no such ACLs. "+
 			"The import id is a principal, or principal|host|permission.")
 		return
@@ -190,8 +190,8 @@ func (m *accessModel) find(ctx context.Context, s *session) (found []accessModel
 	if m == nil {
 		for identity, acls := range all {
 			var model accessModel
-			model.about(identity)
-			model.show(acls)
+			model.setIdentity(identity)
+			model.setACLs(acls)
 			found = append(found, model)
 		}
 		return found, problems
@@ -204,7 +204,7 @@ func (m *accessModel) find(ctx context.Context, s *session) (found []accessModel
 		listed, _ := m.acls()
 		shown = listed.In(all)
 	}
-	m.show(shown)
+	m.setACLs(shown)
 	return []accessModel{*m}, nil
 }
 
@@ -219,18 +219,18 @@ type accessChange struct {
 func newAccessChange(all access.All, state, config *accessModel) accessChange {
 	before, _ := state.acls()
 	after, unknown := config.acls()
-	change := accessChange{add: after.Without(after.In(all)), take: before.In(all).Without(after), others: access.Set{}}
+	change := accessChange{add: after.Difference(after.In(all)), take: before.In(all).Difference(after), others: access.Set{}}
 	if config == nil {
 		return change
 	}
 	if was := state != nil && state.Exclusive.ValueBool() && state.whom() == config.whom(); !was &&
 		config.Exclusive.ValueBool() {
-		change.others = all[config.whom()].Without(after).Without(before)
-		change.take = change.take.And(change.others)
+		change.others = all[config.whom()].Difference(after).Difference(before)
+		change.take = change.take.Union(change.others)
 	}
 	for kind := range unknown { // one of the names to come may be one that seems to go
-		change.take = change.take.Without(change.take.Of(kind))
-		change.others = change.others.Without(change.others.Of(kind))
+		change.take = change.take.Difference(change.take.OfType(kind))
+		change.others = change.others.Difference(change.others.OfType(kind))
 	}
 	return change
 }
@@ -249,7 +249,7 @@ func (m *accessModel) write(ctx context.Context, s *session, change clientChange
 		s.clients.beginCreate(m.owns()[0])
 	} else if written, isReplaced := s.access.written.Load(change.state.whom()); isReplaced {
 		kept, _ := written.(access.Set) // by a replacement that creates before it deletes
-		sent.take = sent.take.Without(kept)
+		sent.take = sent.take.Difference(kept)
 	} else if problems := s.checkOwnRight(ctx, all, sent); hasError(problems) {
 		return problems // the deletion of a replacement has no plan call that would have told
 	}

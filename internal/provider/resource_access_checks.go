@@ -108,7 +108,7 @@ func (s *session) checkFirst(ctx context.Context, all access.All, added access.S
 	}
 	shut := slices.DeleteFunc(all.Uncovered(access.Topics, snapshot.TopicNames()), func(topic string) bool {
 		first := added.Covering(access.Topics, topic)
-		return len(first) == 0 || first.Allows(access.Everybody, access.Anything, access.AllOf)
+		return len(first) == 0 || first.Allows(access.AnyPrincipal, access.Wildcard, access.OperationAll)
 	})
 	if len(shut) == 0 {
 		return nil
@@ -124,7 +124,7 @@ func (s *session) checkFirst(ctx context.Context, all access.All, added access.S
 // warns whoever loses the right. What other calls of this plan take away counts too, what they add does not: Terraform
 // may do that later.
 func (s *session) checkOwnRight(ctx context.Context, all access.All, change accessChange) []problem.Problem {
-	taken, added := change.take.Of(access.Cluster), change.add.Of(access.Cluster)
+	taken, added := change.take.OfType(access.Cluster), change.add.OfType(access.Cluster)
 	if len(taken)+len(added) == 0 {
 		return nil
 	}
@@ -133,7 +133,7 @@ func (s *session) checkOwnRight(ctx context.Context, all access.All, change acce
 		return s.reporter.connectionFailure(err)
 	}
 	before := all.Covering(access.Cluster, "")
-	after := s.access.take(taken, before).And(added)
+	after := s.access.take(taken, before).Union(added)
 	if own := s.ownPrincipal(); own != "" {
 		some, all := access.Loses(before, after, isOpen, own)
 		if !some {
@@ -143,12 +143,12 @@ func (s *session) checkOwnRight(ctx context.Context, all access.All, change acce
 			"After this, no ACL lets %s, the login of this provider, change ACLs. Allow it first, in an apply of its "+
 				"own, also if it is a super user:\n  principal = %[1]q\n  cluster   = [\"alter\"]\n"+
 				"To stop managing these ACLs and keep them, use a removed block.", own)
-		if reopens := isOpen && len(before.Without(taken).And(added)) == 0; !all || reopens {
+		if reopens := isOpen && len(before.Difference(taken).Union(added)) == 0; !all || reopens {
 			lost.Severity = problem.Warning
 		}
 		return []problem.Problem{lost}
 	}
-	for _, principal := range before.And(after).Principals() {
+	for _, principal := range before.Union(after).Principals() {
 		if some, _ := access.Loses(before, after, isOpen, principal); some {
 			return []problem.Problem{problem.Warnf("", "A principal loses the right to change ACLs",
 				"%s may no longer change ACLs after this. If that is the login of this provider, Terraform "+
@@ -163,8 +163,8 @@ func (s *session) checkOwnRight(ctx context.Context, all access.All, change acce
 func (c *accessCalls) take(taken, before access.Set) access.Set {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.taken = c.taken.And(taken)
-	return before.Without(c.taken)
+	c.taken = c.taken.Union(taken)
+	return before.Difference(c.taken)
 }
 
 // ownPrincipal is whom Kafka takes this provider for; empty where only the cluster knows.

@@ -22,9 +22,9 @@ import (
 // accessTo is a model of one ACL.
 func accessTo(principal string, kind access.Type, operation, name string) *accessModel {
 	m := &accessModel{}
-	of := access.Identity{Principal: principal, Host: access.Anything}
-	m.about(of)
-	m.show(access.Set{{Identity: of, Type: kind, Operation: operation, Name: name}: true})
+	of := access.Identity{Principal: principal, Host: access.Wildcard}
+	m.setIdentity(of)
+	m.setACLs(access.Set{{Identity: of, Type: kind, Operation: operation, Name: name}: true})
 	return m
 }
 

@@ -53,7 +53,7 @@ func (m *accessModel) lists() map[access.Type]*types.Map {
 func (m *accessModel) entries(visit func(kind access.Type, operation string, name types.String)) {
 	for kind, list := range m.lists() {
 		if list.IsUnknown() {
-			visit(kind, access.AllOf, types.StringUnknown())
+			visit(kind, access.OperationAll, types.StringUnknown())
 		}
 		for operation, names := range list.Elements() {
 			set, _ := names.(types.Set)
@@ -67,11 +67,11 @@ func (m *accessModel) entries(visit func(kind access.Type, operation string, nam
 		}
 	}
 	if m.Cluster.IsUnknown() {
-		visit(access.Cluster, access.AllOf, types.StringUnknown())
+		visit(access.Cluster, access.OperationAll, types.StringUnknown())
 	}
 	for _, operation := range m.Cluster.Elements() {
 		if text, _ := operation.(types.String); text.IsUnknown() {
-			visit(access.Cluster, access.AllOf, text)
+			visit(access.Cluster, access.OperationAll, text)
 		} else {
 			visit(access.Cluster, text.ValueString(), types.StringValue(""))
 		}
@@ -97,16 +97,16 @@ func (m *accessModel) acls() (listed access.Set, unknown map[access.Type]bool) {
 	return listed, unknown
 }
 
-// show makes the model list these ACLs, and says whether that is a change. A list that has them already stays as it was
+// setACLs makes the model list these ACLs, and says whether that is a change. A list that has them already stays as it was
 // written.
-func (m *accessModel) show(acls access.Set) bool {
+func (m *accessModel) setACLs(acls access.Set) bool {
 	listed, _ := m.acls()
 	if maps.Equal(listed, acls) {
 		return false
 	}
 	sorted := acls.Sorted()
 	for kind, list := range m.lists() {
-		if maps.Equal(listed.Of(kind), acls.Of(kind)) {
+		if maps.Equal(listed.OfType(kind), acls.OfType(kind)) {
 			continue
 		}
 		names := map[string][]attr.Value{}
@@ -124,7 +124,7 @@ func (m *accessModel) show(acls access.Set) bool {
 		}
 		*list = types.MapValueMust(namesType, values)
 	}
-	if !maps.Equal(listed.Of(access.Cluster), acls.Of(access.Cluster)) {
+	if !maps.Equal(listed.OfType(access.Cluster), acls.OfType(access.Cluster)) {
 		operations := []attr.Value{}
 		for _, acl := range sorted {
 			if acl.Type == access.Cluster {
@@ -142,7 +142,7 @@ func (m *accessModel) keepSpelling(state *accessModel) {
 	was, _ := state.acls()
 	is, unknown := m.acls()
 	for kind, list := range m.lists() {
-		if !unknown[kind] && !list.IsNull() && !before[kind].IsNull() && maps.Equal(was.Of(kind), is.Of(kind)) {
+		if !unknown[kind] && !list.IsNull() && !before[kind].IsNull() && maps.Equal(was.OfType(kind), is.OfType(kind)) {
 			*list = *before[kind]
 		}
 	}
@@ -174,8 +174,8 @@ func (m *accessModel) String() string {
 	return m.Principal.ValueString() + "|" + m.Host.ValueString() + "|" + m.Permission.ValueString()
 }
 
-// about makes the model one of an identity that lists nothing.
-func (m *accessModel) about(of access.Identity) {
+// setIdentity makes the model one of an identity that lists nothing.
+func (m *accessModel) setIdentity(of access.Identity) {
 	m.Principal, m.Host = types.StringValue(of.Principal), types.StringValue(of.Host)
 	if m.Permission = types.StringValue(permissionAllow); of.Deny {
 		m.Permission = types.StringValue(permissionDeny)
@@ -191,7 +191,7 @@ func parseAccessID(id string) access.Identity {
 	parts := strings.Split(id, "|")
 	last := len(parts) - 1
 	if last < 2 || !slices.Contains([]string{permissionAllow, permissionDeny}, parts[last]) {
-		return access.Identity{Principal: id, Host: access.Anything}
+		return access.Identity{Principal: id, Host: access.Wildcard}
 	}
 	return access.Identity{
 		Principal: strings.Join(parts[:last-1], "|"), Host: parts[last-1], Deny: parts[last] == permissionDeny,

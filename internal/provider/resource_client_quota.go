@@ -23,7 +23,7 @@ import (
 
 // clientQuotaResource manages client quotas, and finds them for terraform query.
 type clientQuotaResource struct {
-	movableResource[quotaModel, *quotaModel]
+	movableResource[clientQuotaModel, *clientQuotaModel]
 }
 
 func newClientQuota() *clientQuotaResource {
@@ -35,9 +35,9 @@ func newClientQuota() *clientQuotaResource {
 func newClientQuotaResource() resource.Resource     { return newClientQuota() }
 func newClientQuotaListResource() list.ListResource { return newClientQuota() }
 
-// quotaModel is a client quota as Terraform holds it.
-type quotaModel struct {
-	quotaIdentity
+// clientQuotaModel is a client quota as Terraform holds it.
+type clientQuotaModel struct {
+	clientQuotaIdentity
 	ProducerByteRate       types.Float64 `tfsdk:"producer_byte_rate"`
 	ConsumerByteRate       types.Float64 `tfsdk:"consumer_byte_rate"`
 	RequestPercentage      types.Float64 `tfsdk:"request_percentage"`
@@ -45,7 +45,7 @@ type quotaModel struct {
 	ConnectionCreationRate types.Float64 `tfsdk:"connection_creation_rate"`
 }
 
-type quotaIdentity struct {
+type clientQuotaIdentity struct {
 	User     types.String `tfsdk:"user"`
 	ClientID types.String `tfsdk:"client_id"`
 	IP       types.String `tfsdk:"ip"`
@@ -90,15 +90,15 @@ func (r *clientQuotaResource) IdentitySchema(
 	}}
 }
 
-func (m *quotaModel) identity() any { return &m.quotaIdentity }
+func (m *clientQuotaModel) identity() any { return &m.clientQuotaIdentity }
 
-func (m *quotaModel) String() string { return m.entity().String() }
+func (m *clientQuotaModel) String() string { return m.entity().String() }
 
-func (m *quotaModel) entity() kafka.QuotaEntity {
+func (m *clientQuotaModel) entity() kafka.QuotaEntity {
 	return kafka.QuotaEntity{m.User.ValueString(), m.ClientID.ValueString(), m.IP.ValueString()}
 }
 
-func (m *quotaModel) setEntity(entity kafka.QuotaEntity) {
+func (m *clientQuotaModel) setEntity(entity kafka.QuotaEntity) {
 	m.User, m.ClientID, m.IP = orNull(entity[0]), orNull(entity[1]), orNull(entity[2])
 }
 
@@ -111,7 +111,7 @@ func orNull(text string) types.String {
 }
 
 // rates are all of them, by Kafka's names.
-func (m *quotaModel) rates() map[string]*types.Float64 {
+func (m *clientQuotaModel) rates() map[string]*types.Float64 {
 	return map[string]*types.Float64{
 		"producer_byte_rate": &m.ProducerByteRate, "consumer_byte_rate": &m.ConsumerByteRate,
 		"request_percentage": &m.RequestPercentage, "controller_mutation_rate": &m.ControllerMutationRate,
@@ -120,7 +120,7 @@ func (m *quotaModel) rates() map[string]*types.Float64 {
 }
 
 // listed are the names of the rates that the model has, in order.
-func (m *quotaModel) listed() []string {
+func (m *clientQuotaModel) listed() []string {
 	if m == nil {
 		return nil
 	}
@@ -129,7 +129,7 @@ func (m *quotaModel) listed() []string {
 	return slices.Sorted(maps.Keys(rates))
 }
 
-func (m *quotaModel) owns() (things []string) {
+func (m *clientQuotaModel) owns() (things []string) {
 	if m == nil || m.User.IsUnknown() || m.ClientID.IsUnknown() || m.IP.IsUnknown() {
 		return nil
 	}
@@ -143,7 +143,7 @@ func (m *quotaModel) owns() (things []string) {
 func rateOf(entity kafka.QuotaEntity, key string) string { return key + " of " + entity.String() }
 
 // find returns the rates that the model lists or, where it lists none as after an import, all of them.
-func (m *quotaModel) find(ctx context.Context, s *session) (found []quotaModel, _ []problem.Problem) {
+func (m *clientQuotaModel) find(ctx context.Context, s *session) (found []clientQuotaModel, _ []problem.Problem) {
 	var entity kafka.QuotaEntity
 	if m != nil {
 		entity = m.entity()
@@ -151,7 +151,7 @@ func (m *quotaModel) find(ctx context.Context, s *session) (found []quotaModel, 
 	quotas, err := s.client.ClientQuotas(ctx, entity)
 	listed := m.listed()
 	for entity, rates := range quotas {
-		var model quotaModel
+		var model clientQuotaModel
 		model.setEntity(entity)
 		for key, into := range model.rates() {
 			if listed == nil || slices.Contains(listed, key) {
@@ -166,7 +166,7 @@ func (m *quotaModel) find(ctx context.Context, s *session) (found []quotaModel, 
 }
 
 // change is what an apply sends: all rates of the model, and none for those that only the state has.
-func (m *quotaModel) change(state *quotaModel) kafka.ClientQuotas {
+func (m *clientQuotaModel) change(state *clientQuotaModel) kafka.ClientQuotas {
 	change := kafka.ClientQuotas{}
 	for _, key := range state.listed() {
 		change.Set(state.entity(), key, nil)
@@ -180,8 +180,8 @@ func (m *quotaModel) change(state *quotaModel) kafka.ClientQuotas {
 const titleQuotaRefused = "Kafka refuses the client quota"
 
 // check also refuses to replace rates that somebody else has set.
-func (m *quotaModel) check(ctx context.Context, s *session, change clientChange[quotaModel]) []problem.Problem {
-	if m != nil && (m.listed() == nil || m.quotaIdentity == quotaIdentity{}) {
+func (m *clientQuotaModel) check(ctx context.Context, s *session, change clientChange[clientQuotaModel]) []problem.Problem {
+	if m != nil && (m.listed() == nil || m.clientQuotaIdentity == clientQuotaIdentity{}) {
 		return []problem.Problem{problem.Errorf("", "Client quota is incomplete",
 			"Set user, client_id or ip, and at least one rate, such as producer_byte_rate.")}
 	} else if m != nil && strings.HasPrefix(m.User.ValueString(), "User:") {
@@ -214,12 +214,12 @@ func (m *quotaModel) check(ctx context.Context, s *session, change clientChange[
 
 // checkReach warns where a rate of client ids can reach nobody: Kafka looks for a user's rate first, so one for all
 // other users takes every client (Kafka documentation, Design, Quotas).
-func (m *quotaModel) checkReach(ctx context.Context, s *session) []problem.Problem {
-	others := kafka.QuotaEntity{kafka.EveryoneElse}
+func (m *clientQuotaModel) checkReach(ctx context.Context, s *session) []problem.Problem {
+	others := kafka.QuotaEntity{kafka.DefaultEntity}
 	if s.applies() || m.entity() != others && (m.ClientID.IsNull() || !m.User.IsNull()) {
 		return nil
 	}
-	all, _ := (*quotaModel)(nil).find(ctx, s) // the cluster has just answered
+	all, _ := (*clientQuotaModel)(nil).find(ctx, s) // the cluster has just answered
 	things := s.clients.planned()
 	for _, quota := range all {
 		things = append(things, quota.owns()...)
@@ -232,7 +232,7 @@ func (m *quotaModel) checkReach(ctx context.Context, s *session) []problem.Probl
 		if slices.ContainsFunc(things, func(thing string) bool { return strings.HasPrefix(thing, counterpart) }) {
 			return []problem.Problem{problem.Warnf(key, "Quota of client ids reaches nobody",
 				"A client_id without a user is for users who have no %s, and user = %q gives one to everybody. Set it "+
-					"beside the client_id too.", key, kafka.EveryoneElse)}
+					"beside the client_id too.", key, kafka.DefaultEntity)}
 		}
 	}
 	return nil
@@ -240,7 +240,7 @@ func (m *quotaModel) checkReach(ctx context.Context, s *session) []problem.Probl
 
 // write sends everything in one request. What another resource of this apply has set stays: in a replacement that
 // creates first, the deletion comes second.
-func (m *quotaModel) write(ctx context.Context, s *session, change clientChange[quotaModel]) []problem.Problem {
+func (m *clientQuotaModel) write(ctx context.Context, s *session, change clientChange[clientQuotaModel]) []problem.Problem {
 	for _, thing := range m.owns() {
 		s.clients.beginCreate(thing)
 	}
