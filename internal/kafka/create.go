@@ -37,15 +37,9 @@ func (c *Client) Create(ctx context.Context, asked NewTopic) (Topic, error) {
 	if c.Exists(asked.Name) {
 		return Topic{}, fmt.Errorf("creating topic %q: %w", asked.Name, kerr.TopicAlreadyExists)
 	}
-	var created Topic
-	unsure, first := false, time.Now().UnixMilli()
-	err := c.write(ctx, asked.ReplicationFactor, func(ctx context.Context) (err error) {
-		began := time.Now()
-		created, err = c.sendCreate(ctx, asked, false)
-		// Kafka looks for a topic of that name before it looks at the quota.
-		unsure = !IsThrottled(err) && (unsure || c.lost.mayRepeat(began) || IsUndecided(err))
-		return err
-	})
+
+	first := time.Now().UnixMilli()
+	created, unsure, err := c.createWhenNameIsFree(ctx, asked)
 	if err != nil && unsure {
 		if c.lost.creation.Load() >= first { // a controller may have written it down just before the whole cluster went
 			_ = c.retry(ctx, func() error {
@@ -71,6 +65,41 @@ func (c *Client) Create(ctx context.Context, asked NewTopic) (Topic, error) {
 		return created, &NotVisibleError{Topic: asked.Name, Cause: err}
 	}
 	return created, createdAsAsked(asked, created)
+}
+
+// createWhenNameIsFree sends the creation, and repeats it while a deletion of the same name is pending. With ZooKeeper,
+// a deleted topic leaves the metadata immediately but blocks its name until all replicas are gone
+// (AdminZkClient.validateTopicCreate, Apache Kafka 2.8). uncertain reports that an attempt may have succeeded despite
+// the error.
+func (c *Client) createWhenNameIsFree(ctx context.Context, asked NewTopic) (created Topic, uncertain bool, err error) {
+	send := func(ctx context.Context) (err error) {
+		began := time.Now()
+		created, err = c.sendCreate(ctx, asked, false)
+		// Kafka checks for an existing topic before the quota, so throttling proves that nothing was created.
+		uncertain = !IsThrottled(err) && (uncertain || c.lost.mayRepeat(began) || IsUndecided(err))
+		return err
+	}
+
+	err = c.retry(ctx, func() error {
+		err := c.write(ctx, asked.ReplicationFactor, send)
+		if IsTopicExists(err) && c.isMissingFromAnyBroker(context.WithoutCancel(ctx), asked.Name) {
+			return passing(ErrDeletionPending)
+		}
+		return err
+	})
+
+	return created, uncertain, err
+}
+
+// isMissingFromAnyBroker asks all brokers, because one that lags behind still lists a deleted topic.
+func (c *Client) isMissingFromAnyBroker(ctx context.Context, name string) bool {
+	for _, response := range c.metadataByBroker(ctx, []kmsg.MetadataRequestTopic{{Topic: &name}}) {
+		if len(response.Topics) == 1 && response.Topics[0].ErrorCode == kerr.UnknownTopicOrPartition.Code {
+			return true
+		}
+	}
+
+	return false
 }
 
 // recognise finds the topic that a creation without an answer has made. It has to be new since the

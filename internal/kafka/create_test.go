@@ -39,3 +39,15 @@ func TestBrokerWith_AsksEachBrokerOnce(t *testing.T) {
 		t.Errorf("%d requests to 3 brokers", n)
 	}
 }
+
+func TestCreate_WaitsForPendingDeletion(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Version: "2.7"})
+	client := opened(t, fake, 10*time.Second)
+	remove := fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "TOPIC_ALREADY_EXISTS", Times: 3})
+
+	_, err := client.Create(deadline(t, time.Minute), asked("t"))
+	if rejected := remove(); err != nil || rejected != 3 || !fake.Has("t") {
+		t.Errorf("after %d rejections: %v", rejected, err)
+	}
+}

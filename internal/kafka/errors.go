@@ -12,6 +12,9 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 )
 
+// ErrDeletionPending means that a topic cannot be created until an earlier topic of the same name is fully deleted.
+var ErrDeletionPending = errors.New("a topic of this name is still being deleted")
+
 // Error is an answer of the cluster that is not success.
 type Error struct {
 	// Request is Kafka's name of the request, such as CreateTopics.

@@ -267,8 +267,10 @@ func (c *Client) retry(ctx context.Context, try func() error) error {
 		}
 		c.log.write(ctx, slog.LevelDebug, "Trying again", "pause", pause, "reason", err)
 		select {
-		case <-time.After(pause/2 + rand.N(pause)): //nolint:gosec // no secret
+		case <-time.After(pause/2 + rand.N(pause)):
 		case <-ctx.Done():
+		}
+		if ctx.Err() != nil {
 			return &gaveUpError{last: passes.error, cause: context.Cause(ctx)}
 		}
 	}

@@ -141,28 +141,53 @@ func (c *Client) Read(ctx context.Context) (*Snapshot, error) {
 // catches up leaves topics out. All are asked once, for all topics, and not waited for long.
 func (c *Client) BrokerWith(ctx context.Context, topic string) string {
 	found, _ := c.elsewhere.get(func() (map[string]string, error) {
-		ctx, cancel := c.within(ctx, c.config.RequestTimeout/6)
-		defer cancel()
-		brokers := c.seen().Brokers
-		answers := make([]*kmsg.MetadataResponse, len(brokers))
-		var asked sync.WaitGroup
-		for i, broker := range brokers {
-			asked.Go(func() {
-				answers[i], _ = kmsg.NewPtrMetadataRequest().RequestWith(ctx, c.kgo.Broker(int(broker.ID)))
-			})
-		}
-		asked.Wait()
 		found := map[string]string{}
-		for i, answer := range answers {
-			for t := 0; answer != nil && t < len(answer.Topics); t++ {
-				if topic := answer.Topics[t]; topic.Topic != nil && topic.ErrorCode == 0 {
-					found[*topic.Topic] = fmt.Sprintf("broker %d", brokers[i].ID)
+		for id, response := range c.metadataByBroker(ctx, nil) {
+			for _, topic := range response.Topics {
+				if topic.Topic != nil && topic.ErrorCode == 0 {
+					found[*topic.Topic] = fmt.Sprintf("broker %d", id)
 				}
 			}
 		}
 		return found, nil
 	})
+
 	return found[topic]
+}
+
+// metadataByBroker requests the given topics, or all topics if nil, from each broker of the snapshot. It omits brokers
+// that do not respond quickly.
+func (c *Client) metadataByBroker(
+	ctx context.Context, topics []kmsg.MetadataRequestTopic,
+) map[int64]*kmsg.MetadataResponse {
+	snapshot := c.seen()
+	if snapshot == nil {
+		return nil
+	}
+
+	ctx, cancel := c.within(ctx, c.config.RequestTimeout/6)
+	defer cancel()
+
+	var mu sync.Mutex
+	var group sync.WaitGroup
+	responses := map[int64]*kmsg.MetadataResponse{}
+	for _, broker := range snapshot.Brokers {
+		group.Go(func() {
+			request := kmsg.NewPtrMetadataRequest()
+			request.Topics, request.AllowAutoTopicCreation = topics, false
+			response, err := request.RequestWith(ctx, c.kgo.Broker(int(broker.ID)))
+			if err != nil {
+				return
+			}
+
+			mu.Lock()
+			defer mu.Unlock()
+			responses[broker.ID] = response
+		})
+	}
+	group.Wait()
+
+	return responses
 }
 
 // SeesAll reports whether the principal may describe every topic whose name begins with prefix, which is the same

@@ -52,6 +52,7 @@ func TestMessages_OfTheCluster(t *testing.T) {
 	wanted := "7"
 	for _, err := range []error{
 		context.DeadlineExceeded,
+		kafka.ErrDeletionPending,
 		&kafka.NotVisibleError{Topic: "orders", Cause: context.Canceled},
 		&kafka.NotKeptError{Topic: "orders", Key: "flush.ms", Wanted: &wanted},
 		&kafka.MovingError{Topic: "orders"},

@@ -39,6 +39,11 @@ func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Cha
 		found.Detail += "\nThe cluster continues. Apply again to wait for the rest, with a longer timeouts.update " +
 			"if there is much to copy.\nIf nothing is copied, the brokers' logs say why: a segment.bytes below the " +
 			"largest message, for example."
+	case errors.Is(err, kafka.ErrDeletionPending):
+		found = problem.Errorf("name", "Topic is still being deleted",
+			"%q cannot be created until Kafka has deleted the previous topic of that name. With ZooKeeper, a "+
+				"deletion stays pending while a broker that has one of the replicas is down.\n"+
+				"Start all brokers and apply again, or raise timeouts.create to wait longer.", topic)
 	case kafka.IsTopicExists(err):
 		found = topicExists(topic, "  this apply replaces it: remove create_before_destroy, here or in a resource "+
 			"that refers to it.\n")
