@@ -161,8 +161,17 @@ func versionFromAnswer(
 			}
 		}
 	}
-	guess := versionFromGuess(kversion.FromApiVersionsResponse(response).VersionGuess())
-	if guess.AtLeast(floor.Major, floor.Minor) {
+
+	supported := kversion.FromApiVersionsResponse(response)
+	guess := versionFromGuess(supported.VersionGuess())
+
+	// Only requests between brokers tell 3.3 from 3.4, and the library ignores those (LeaderAndIsr v7, KIP-866).
+	if version, _ := supported.LookupMaxKeyVersion(kmsg.LeaderAndISR.Int16()); version == 6 && guess.AtLeast(3, 4) {
+		guess = topicconfig.Version{Major: 3, Minor: 3}
+	}
+
+	// Kafka 3.0 to 3.5 list tiered storage settings on topics that set them, without supporting the feature.
+	if guess.AtLeast(floor.Major, floor.Minor) || guess.AtLeast(3, 0) && guess.Before(3, 6) {
 		return guess, guess == topicconfig.Version{Major: 3, Minor: 9}
 	}
 	return floor, false

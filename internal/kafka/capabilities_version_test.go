@@ -31,7 +31,8 @@ func TestVersionFromLevel_EveryLevelBelongsToItsRelease(t *testing.T) {
 
 // A broker that serves what 3.9 does and names no level runs with ZooKeeper.
 func TestVersionFromAnswer_KnowsZooKeeper(t *testing.T) {
-	for want, versions := range map[string]*kversion.Versions{"3.8": kversion.V3_8_0(), "3.9": kversion.V3_9_0()} {
+	for _, want := range []string{"2.4", "2.7", "3.3", "3.4", "3.6", "3.8", "3.9"} {
+		versions := kversion.FromString("v" + want)
 		answer := kmsg.NewPtrApiVersionsResponse()
 		versions.EachMaxKeyVersion(func(key, version int16) {
 			answer.ApiKeys = append(answer.ApiKeys, kmsg.ApiVersionsResponseApiKey{ApiKey: key, MaxVersion: version})
