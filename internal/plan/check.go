@@ -182,6 +182,10 @@ func (c *Cluster) checkDeclared(change Change) []problem.Problem {
 		if declared || topicconfig.IsUnlisted(key) {
 			continue
 		}
+		if c.Tiering.Version.Before(3, 6) && slices.Contains(topicconfig.TieredKeys(), key) {
+			continue // the tiered storage rules report the version
+		}
+
 		name, value := change.After.Name, change.Settings.Set[key]
 		_, known := topicconfig.SpecOf(key)
 		text := fmt.Sprintf("Kafka has no topic setting %q.%s", key, c.meant(key, value))

@@ -36,6 +36,11 @@ var (
 // the controllers' own file decides, which DescribeConfigs on a broker need not show.
 func (c *check) cluster() {
 	switch {
+	case c.predatesTiering():
+		overrides := slices.DeleteFunc(TieredKeys(), func(key string) bool { return !c.Own[key] })
+		c.errorf("Kafka version does not support tiered storage", overrides,
+			"tiered storage requires Kafka 3.6 or later, and this cluster runs %s. Remove the tiered storage "+
+				"settings, or upgrade the cluster.\nFor 2.8.2.tiered on Amazon MSK, set platform = \"msk\".", c.Version)
 	case !c.tiered():
 	case c.System == SupportOff:
 		c.errorf("Cluster has no tiered storage", TieredKeys(),
@@ -46,6 +51,13 @@ func (c *check) cluster() {
 			"remote.log.storage.system.enable could not be read. If it is false, apply will fail. %s",
 			c.Login.Grant(problem.Cluster, "DescribeConfigs"))
 	}
+}
+
+// predatesTiering reports whether the cluster is too old for tiered storage (KIP-405). Kafka 3.0 to 3.5 have its
+// settings but not the feature. Amazon MSK backported it to 2.8.2.tiered; Apache Kafka 2.8 has no such broker setting.
+func (t Tiering) predatesTiering() bool {
+	backported := t.Version == Version{2, 8} && (t.MSK || t.System != SupportUnknown)
+	return t.Version.Before(3, 6) && !backported
 }
 
 // cleanupPolicy: a tiered topic cannot be compacted, not even beside delete. Kafka 4.1
@@ -78,7 +90,7 @@ func (c *check) newKeys() {
 	for _, key := range []string{RemoteLogCopyDisable, RemoteLogDeleteOnDisable, RemoteCopyLagMs, RemoteCopyLagBytes} {
 		since := KeySince(key)
 		switch {
-		case !c.Own[key] || c.Unknown[key] || !c.lacks(since):
+		case !c.Own[key] || c.Unknown[key] || !c.lacks(since) || c.predatesTiering():
 		case key == RemoteLogDeleteOnDisable && !c.MSK && c.wasTiered() && c.untiered():
 		default:
 			c.errorf("Tiered setting is too new for this cluster", keys{key},
