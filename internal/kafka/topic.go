@@ -247,19 +247,32 @@ func (c *Client) readsOnly(ctx context.Context, topics map[string]Topic) (bool, 
 	return told && !rights.Grants(OperationCreate), err
 }
 
-// rightsOnCluster are the principal's own. told is false where brokers do not tell them, as those before 2.8.
+// rightsOnCluster are the principal's own. told is false where brokers do not tell them.
 func (c *Client) rightsOnCluster(ctx context.Context) (rights Rights, told bool, err error) {
 	request := kmsg.NewPtrDescribeClusterRequest()
 	request.IncludeClusterAuthorizedOperations = true
 	cluster, _, err := answerTo[*kmsg.DescribeClusterResponse](ctx, c, request)
 	var unsupported *UnsupportedError
 	if errors.As(err, &unsupported) {
-		return 0, false, nil
-	} else if err != nil {
+		return c.clusterRightsFromMetadata(ctx)
+	}
+	if err != nil {
 		return 0, false, err
 	}
 	// No bit at all is what Kafka answers to those who may not describe the cluster (KafkaApis.handleDescribeCluster,
 	// 4.4).
 	rights = Rights(cluster.ClusterAuthorizedOperations)
 	return rights, cluster.ErrorCode == 0 && rights != math.MinInt32, nil
+}
+
+// clusterRightsFromMetadata is for Kafka 2.3 to 2.7, which have no DescribeCluster request (KIP-430, KIP-700).
+func (c *Client) clusterRightsFromMetadata(ctx context.Context) (rights Rights, reported bool, err error) {
+	request := onlyBrokers()
+	request.IncludeClusterAuthorizedOperations = true
+	response, _, err := c.metadata(ctx, request)
+	if err != nil {
+		return 0, false, err
+	}
+
+	return Rights(response.AuthorizedOperations), response.AuthorizedOperations != math.MinInt32, nil
 }
