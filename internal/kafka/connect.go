@@ -34,6 +34,14 @@ type Problem struct {
 	matches  func(error) bool
 }
 
+// Windows Sockets error codes. On Windows, the constants of package syscall do not match them.
+const (
+	wsaNetworkUnreachable syscall.Errno = 10051
+	wsaTimedOut           syscall.Errno = 10060
+	wsaConnectionRefused  syscall.Errno = 10061
+	wsaHostUnreachable    syscall.Errno = 10065
+)
+
 // problems are all of them. The first that matches is the one.
 var problems = []Problem{
 	{
@@ -119,7 +127,7 @@ var problems = []Problem{
 		Setting:  "bootstrap_servers",
 		Cure:     "Correct the port, or start the broker.",
 		patience: 25, // a broker may be starting
-		matches:  is(syscall.ECONNREFUSED),
+		matches:  is(syscall.ECONNREFUSED, wsaConnectionRefused),
 	},
 	{
 		Title:    "Kafka server does not answer",
@@ -129,7 +137,8 @@ var problems = []Problem{
 		matches: func(err error) bool {
 			var network net.Error
 			return errors.As(err, &network) && network.Timeout() ||
-				is(syscall.EHOSTUNREACH)(err) || is(syscall.ENETUNREACH)(err)
+				is(syscall.EHOSTUNREACH, syscall.ENETUNREACH)(err) ||
+				is(wsaHostUnreachable, wsaNetworkUnreachable, wsaTimedOut)(err)
 		},
 	},
 	{
@@ -145,9 +154,11 @@ var problems = []Problem{
 // Problems lists the ways in which connecting fails, for the documentation.
 func Problems() []Problem { return slices.Clone(problems) }
 
-// is matches an error by identity.
-func is(target error) func(error) bool {
-	return func(err error) bool { return errors.Is(err, target) }
+// is matches an error that wraps any of the targets.
+func is(targets ...error) func(error) bool {
+	return func(err error) bool {
+		return slices.ContainsFunc(targets, func(target error) bool { return errors.Is(err, target) })
+	}
 }
 
 // mentions matches what the client library writes about the first bytes, and has no type for (franz-go v1.22,

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"strings"
 	"syscall"
 	"testing"
@@ -95,5 +96,17 @@ func TestConnect_GivesUpInTime(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+func TestConnectError_RecognizesWindowsSocketErrors(t *testing.T) {
+	client := &Client{}
+	for windows, unix := range map[syscall.Errno]syscall.Errno{
+		10051: syscall.ENETUNREACH, 10060: syscall.ETIMEDOUT, 10061: syscall.ECONNREFUSED, 10065: syscall.EHOSTUNREACH,
+	} {
+		got := client.connectError("b1:9092", &net.OpError{Op: "dial", Err: os.NewSyscallError("connectex", windows)})
+		if want := client.connectError("b1:9092", unix); got.Title != want.Title {
+			t.Errorf("error %d: got %q, want %q", windows, got.Title, want.Title)
+		}
 	}
 }
