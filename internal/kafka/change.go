@@ -289,7 +289,8 @@ func notKept(name string, change topicconfig.Change, entries map[string]Entry) *
 		if slices.Contains(topicconfig.DeleteOnDisableKeys(), key) {
 			continue // a flag that goes with one change: not every service shows it afterwards
 		}
-		if !held.Sensitive && (!held.Override || !topicconfig.Equal(key, wanted, held.Value)) {
+		stored := held.Override && topicconfig.Equal(key, wanted, held.Value)
+		if !stored && !held.Sensitive && !held.HidesOverride(key, wanted) {
 			note(key, &wanted)
 		}
 	}

@@ -322,7 +322,8 @@ func (c *Client) describe(ctx context.Context, names []string) (described, error
 			out.failed[name] = err
 			continue
 		}
-		out.entries[resource.ResourceName] = entriesFromDescribe(resource.Configs)
+		out.entries[name] = entriesFromDescribe(resource.Configs)
+		c.config.markServiceManaged(out.entries[name])
 	}
 	for _, name := range names {
 		if out.entries[name] == nil && out.failed[name] == nil {

@@ -5,6 +5,7 @@ package problem
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -14,6 +15,8 @@ type Login struct {
 	User string
 	// Grants is what decides about rights.
 	Grants Grants
+	// Serverless is set for Amazon MSK Serverless, where some IAM actions have no effect.
+	Serverless bool
 	// TopicPrefix is what the names of the user's topics begin with, where that is configured.
 	TopicPrefix string
 }
@@ -72,16 +75,35 @@ func (l Login) grantActions(topic string, operations []string) string {
 	if topic == Cluster {
 		kind, of = "Cluster", "the cluster"
 	}
+
 	var actions []string
 	for _, operation := range operations {
-		action, isConfigs := strings.CutSuffix(operation, "Configs")
-		action = "kafka-cluster:" + action + kind
-		if isConfigs {
-			action += "DynamicConfiguration"
+		if l.Serverless && topic == Cluster && operation != "Describe" {
+			return fmt.Sprintf("Amazon MSK Serverless does not support %s on the cluster, so no IAM policy can "+
+				"allow it.", operation)
 		}
-		actions = append(actions, action)
+
+		actions = append(actions, iamAction(operation, kind))
+		if required, ok := iamPrerequisites[operation]; ok {
+			actions = append(actions, iamAction(required, kind))
+		}
 	}
+	slices.Sort(actions)
+	actions = slices.Compact(actions)
+
 	return fmt.Sprintf("Allow the provider's IAM identity on %s:\n  %s", of, strings.Join(actions, ", "))
+}
+
+// iamPrerequisites lists the operations that require a second action, which an ACL would imply. The same table says
+// which actions apply to serverless clusters (MSK Developer Guide, semantics of IAM authorization policy actions).
+var iamPrerequisites = map[string]string{"Alter": "Describe", "Delete": "Describe", "AlterConfigs": "DescribeConfigs"}
+
+func iamAction(operation, resourceType string) string {
+	if verb, ok := strings.CutSuffix(operation, "Configs"); ok {
+		return "kafka-cluster:" + verb + resourceType + "DynamicConfiguration"
+	}
+
+	return "kafka-cluster:" + operation + resourceType
 }
 
 // grantRole names the role of IBM Cloud that includes the operations.

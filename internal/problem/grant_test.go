@@ -14,6 +14,8 @@ func TestGrant_FitsTheLogin(t *testing.T) {
 	t.Parallel()
 	const acls = "kafka-acls.sh --add --allow-principal "
 	iam, ibm := problem.Login{Grants: problem.IAM}, problem.Login{Grants: problem.IBMRoles}
+	serverless := problem.Login{Grants: problem.IAM, Serverless: true}
+
 	for _, test := range []struct {
 		login      problem.Login
 		topic      string
@@ -32,6 +34,12 @@ func TestGrant_FitsTheLogin(t *testing.T) {
 		{iam, "orders", []string{"Create"}, "kafka-cluster:CreateTopic"},
 		{iam, "orders", []string{"AlterConfigs"}, "kafka-cluster:AlterTopicDynamicConfiguration"},
 		{iam, problem.Cluster, []string{"DescribeConfigs"}, "kafka-cluster:DescribeClusterDynamicConfiguration"},
+		{iam, "orders", []string{"AlterConfigs"}, "kafka-cluster:DescribeTopicDynamicConfiguration"},
+		{iam, "orders", []string{"Alter", "Delete"}, "kafka-cluster:DeleteTopic, kafka-cluster:DescribeTopic"},
+		{iam, problem.Cluster, []string{"Alter"}, "kafka-cluster:AlterCluster, kafka-cluster:DescribeCluster"},
+		{serverless, problem.Cluster, []string{"DescribeConfigs"}, "Serverless does not support DescribeConfigs"},
+		{serverless, problem.Cluster, []string{"Describe"}, "kafka-cluster:DescribeCluster"},
+		{serverless, "orders", []string{"Alter"}, "kafka-cluster:AlterTopic, kafka-cluster:DescribeTopic"},
 		{ibm, "orders", []string{"Create"}, `the role Manager for the resource topic "orders"`},
 		{ibm, "*", []string{"Describe", "DescribeConfigs"}, "the role Reader"},
 	} {

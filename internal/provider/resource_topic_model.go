@@ -236,6 +236,8 @@ func mergeConfig(prior types.Map, topic kafka.Topic, imported bool) types.Map {
 	for key, entry := range topic.Entries {
 		value, listed := written[key]
 		switch {
+		case listed && entry.HidesOverride(key, value):
+			elements[key] = types.StringValue(value)
 		case !entry.Override || !listed && (entry.ReadOnly || entry.Sensitive || !manages(key, written, imported)):
 			// inherited, or somebody else's
 		case entry.Sensitive, topicconfig.Equal(key, value, entry.Value),

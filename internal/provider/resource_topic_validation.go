@@ -6,12 +6,14 @@ package provider
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -20,56 +22,104 @@ type brokerValidator struct {
 	session *session
 }
 
-// validate asks the cluster what it would answer to a change. A topic that exists may be deleted earlier in the same
-// plan, so that is no error. Once this process has written, the client asks nothing.
+// validate reports how the cluster would respond to a change. After the first write of this process, the client sends
+// no more validate-only requests.
 func (v *brokerValidator) validate(ctx context.Context, c *cluster, change plan.Change) []problem.Problem {
-	name, verb := change.After.Name, "change"
-	if !v.isEnabled(c) && (change.Before != nil || !v.session.client.MayWrite(ctx, name)) {
+	problems := checkIgnoredSettings(c, change)
+	if change.Before == nil {
+		return append(problems, v.validateCreate(ctx, c, change)...)
+	}
+
+	return append(problems, v.validateUpdate(ctx, c, change)...)
+}
+
+func (v *brokerValidator) validateCreate(ctx context.Context, c *cluster, change plan.Change) []problem.Problem {
+	client, name := v.session.client, change.After.Name
+	if !v.isEnabled(c) && !client.MayWrite(ctx, name) {
 		return v.notValidated(nil)
 	}
-	var err error
-	if change.Before == nil {
-		if v.session.client.Exists(name) { // it is replaced
-			if problems := v.session.guard.mayDelete(c, name); hasError(problems) {
-				return problems
-			}
-		}
-		verb = "create"
-		err = v.session.client.ProbeCreate(ctx, newTopic(change.After))
-	} else {
-		for _, step := range change.Steps() {
-			if err = v.probe(ctx, name, step); err != nil {
-				break
-			}
+
+	if client.Exists(name) { // the topic is replaced
+		if problems := c.CheckDelete(name); hasError(problems) {
+			return problems
 		}
 	}
-	if err == nil || kafka.IsTopicExists(err) {
+
+	err := client.ProbeCreate(ctx, newTopic(change.After))
+	if err == nil || kafka.IsTopicExists(err) { // the same plan may delete the existing topic first
 		return nil
-	} else if kafka.IsUnanswered(err) {
-		return v.notValidated(err)
 	}
-	var answer *kafka.Error
+
+	// Without a visible topic, the snapshot cannot tell that the credentials are read-only.
+	var rejected *kafka.Error
+	denied := errors.As(err, &rejected) && rejected.Request == "CreateTopics" && kafka.IsAuthorization(err)
+	if denied && len(c.Topics) == 0 && !v.session.applies() && !client.MayWrite(ctx, name) {
+		return v.notValidated(nil)
+	}
+
+	return v.explain(err, "create", change)
+}
+
+func (v *brokerValidator) validateUpdate(ctx context.Context, c *cluster, change plan.Change) []problem.Problem {
+	if !v.isEnabled(c) {
+		return v.notValidated(nil)
+	}
+
+	for _, step := range change.Steps() {
+		if err := v.probe(ctx, change.After.Name, step); err != nil {
+			return v.explain(err, "change", change)
+		}
+	}
+
+	return nil
+}
+
+// explain converts the error of a validate-only request to problems.
+func (v *brokerValidator) explain(err error, verb string, change plan.Change) []problem.Problem {
+	var rejected *kafka.Error
 	var moving *kafka.MovingError
-	if errors.As(err, &moving) {
-		return []problem.Problem{v.session.reporter.rejection(err, verb, name, change.Settings)}
-	} else if !errors.As(err, &answer) {
+	switch {
+	case kafka.IsUnanswered(err):
+		return v.notValidated(err)
+	case !errors.As(err, &rejected) && !errors.As(err, &moving):
 		return v.session.reporter.connectionFailure(err)
-	}
-	if answer.Request == "CreateTopics" && kafka.IsAuthorization(err) && len(c.Topics) == 0 && !v.session.applies() &&
-		!v.session.client.MayWrite(ctx, name) {
-		return v.notValidated(nil) // credentials that only read, with no topic in sight that tells so
-	}
-	if answer.Code == "INVALID_TOPIC_EXCEPTION" {
+	case rejected != nil && rejected.Code == "INVALID_TOPIC_EXCEPTION":
 		return []problem.Problem{problem.Warnf("name", "Topic name collides with another one",
 			"%q: %s\nChoose another name. If this plan deletes the other topic, apply that first.",
-			name, quote(answer))}
+			change.After.Name, quote(rejected))}
 	}
-	found := v.session.reporter.rejection(err, verb, name, change.Settings)
+
+	found := v.session.reporter.rejection(err, verb, change.After.Name, change.Settings)
 	if kafka.IsPolicyViolation(err) && v.session.settings.Quota.Enforcement != quota.Error {
-		// KAFKASTORAGE_ENFORCEMENT has to work where a policy enforces the same limit
+		// KAFKASTORAGE_ENFORCEMENT must also work if a broker policy enforces the same limit.
 		found.Severity = problem.Warning
 	}
+
 	return []problem.Problem{found}
+}
+
+// checkIgnoredSettings warns about Kafka settings that a Kafka-compatible service would accept and then discard. Other
+// checks cover the known platforms, and clusters that list all of Kafka's settings.
+func checkIgnoredSettings(c *cluster, change plan.Change) []problem.Problem {
+	if c.Platform != reservation.Kafka || len(c.snapshot.Declared) > 0 {
+		return nil
+	}
+
+	var problems []problem.Problem
+	for _, key := range change.Settings.Set.Keys() {
+		if _, known := topicconfig.SpecOf(key); !known || !c.snapshot.OmitsSetting(key) {
+			continue
+		}
+
+		problems = append(problems, problem.Problem{
+			Severity: problem.Advice, At: key, Title: "Cluster may ignore this topic setting",
+			Detail: fmt.Sprintf("%q: no topic in this cluster reports %q. Some Kafka-compatible services, such as "+
+				"Redpanda, accept settings that they do not store, and later applies then fail.\n"+
+				"Remove the setting unless the service documents it.", change.After.Name, key),
+		})
+	}
+
+	return problems
 }
 
 // probe asks for one step of an update with validate-only.

@@ -18,7 +18,7 @@ func (s Settings) Login() problem.Login {
 	case s.Platform == reservation.EventStreams:
 		login.Grants = problem.IBMRoles
 	case sasl != nil && sasl.Mechanism == kafka.AWSIAM:
-		login.Grants = problem.IAM
+		login.Grants, login.Serverless = problem.IAM, s.Kafka.IsMSKServerless()
 	case sasl != nil:
 		login.User = sasl.Username
 	}

@@ -1,0 +1,40 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider_test
+
+import (
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+// These tests imitate Kafka-compatible services on the fake cluster. The sources are cited in kafka/vendors.go.
+
+func TestRedpanda_WarnsAboutDiscardedSetting(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
+		Settings: map[string]kafkatest.FakeSetting{"min.insync.replicas": {Absent: true}},
+	})
+	fake.CreateTopic(t, "existing", 1, nil)
+
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), ""))
+	w.Write(configured(`"min.insync.replicas" = 2, "compression.type" = "zstd"`))
+	got := w.Plan(tftest.Changes)
+	got.Contains(t, "Warning: Cluster may ignore this topic setting", `reports "min.insync.replicas"`)
+	got.Omits(t, `reports "compression.type"`, "similar warning")
+}
+
+func TestRedpanda_AcceptsOverrideReportedAsInherited(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
+		Settings: map[string]kafkatest.FakeSetting{"redpanda.remote.read": {Type: "BOOLEAN", Default: "false"}},
+	})
+	fake.Lie("t")
+
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Write(configured(`"redpanda.remote.read" = false`))
+	w.Apply(tftest.Success).Omits(t, "Warning")
+	w.Plan(tftest.NoChanges)
+}
