@@ -37,6 +37,8 @@ type Config struct {
 	TLS *TLS
 	// SASL logs in; nil does not.
 	SASL *SASL
+	// Proxy carries all broker connections; nil connects directly.
+	Proxy *Proxy
 	// TopicPrefix is what the names of the user's own topics begin with; empty: any.
 	TopicPrefix string
 	// Dial replaces the network, for tests. nil dials TCP.

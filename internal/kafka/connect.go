@@ -45,6 +45,26 @@ const (
 // problems are all of them. The first that matches is the one.
 var problems = []Problem{
 	{
+		Title:    "SOCKS5 proxy is unreachable",
+		Setting:  "proxy_url",
+		Cure:     "Start the proxy or SSH tunnel, or correct the host and port in proxy_url.",
+		patience: 5,
+		matches:  is(errProxyUnreachable),
+	},
+	{
+		Title:   "SOCKS5 proxy authentication failed",
+		Setting: "proxy_url",
+		Cure:    "Check the username and password in proxy_url. Special characters must be percent-encoded.",
+		matches: isProxyAuthenticationError,
+	},
+	{
+		Title:    "SOCKS5 proxy did not connect to the broker",
+		Setting:  "proxy_url",
+		Cure:     "Check that proxy_url points to a SOCKS5 server, and that it can resolve and reach the broker.",
+		patience: 25, // a broker may be starting
+		matches:  is(errProxyHandshake),
+	},
+	{
 		Title:   "Could not get a login token",
 		Setting: "sasl",
 		Cure:    "Check the source of the token. The cluster was not contacted yet.",
@@ -151,6 +171,9 @@ var problems = []Problem{
 	},
 }
 
+// IsNetwork reports whether the failure may be caused by the network path rather than by credentials or certificates.
+func (p Problem) IsNetwork() bool { return p.patience > 0 }
+
 // Problems lists the ways in which connecting fails, for the documentation.
 func Problems() []Problem { return slices.Clone(problems) }
 
@@ -206,6 +229,10 @@ func (c *Client) connectError(server string, err error) *ConnectError {
 		e.Setting, e.Cure = "", "The cluster gave this address for a broker (advertised.listeners). "+
 			"Run Terraform where it can be reached, or change the address that the broker advertises."
 	}
+	if at == len(problems)-1 && c.config.Proxy != nil {
+		// A proxy may confirm a connection first, and close it if the target turns out to be unreachable.
+		e.Cure = "First check that the proxy can resolve and reach this address. " + e.Cure
+	}
 	return e
 }
 
@@ -253,18 +280,10 @@ func (c *Client) explain(meta kgo.BrokerMetadata, err error) error {
 func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.config.stepTimeout())
 	defer cancel()
-	dial := c.config.Dial
-	if dial == nil {
-		dial = (&net.Dialer{}).DialContext
-	}
-	conn, err := dial(ctx, network, address)
+
+	conn, err := c.dialBroker(ctx, network, address)
 	if err != nil {
 		return nil, err
-	}
-	if tcp, ok := conn.(*net.TCPConn); ok {
-		// A broker that was given up may come back to life with our requests in its buffers. A reset throws
-		// them away, so that none is done behind a later one.
-		_ = tcp.SetLinger(0)
 	}
 	if c.tls == nil {
 		return conn, nil
@@ -279,4 +298,30 @@ func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, e
 		return nil, fmt.Errorf("TLS handshake: %w", err)
 	}
 	return secured, nil
+}
+
+type dialFunc func(ctx context.Context, network, address string) (net.Conn, error)
+
+// dialBroker opens an unencrypted connection, through the proxy if there is one.
+func (c *Client) dialBroker(ctx context.Context, network, address string) (net.Conn, error) {
+	dial := c.config.Dial
+	if dial == nil {
+		dial = dialTCP
+	}
+	if c.config.Proxy != nil {
+		return c.config.Proxy.dial(ctx, dial, network, address)
+	}
+
+	return dial(ctx, network, address)
+}
+
+func dialTCP(ctx context.Context, network, address string) (net.Conn, error) {
+	conn, err := (&net.Dialer{}).DialContext(ctx, network, address)
+	if tcp, ok := conn.(*net.TCPConn); ok {
+		// An unresponsive broker may recover with abandoned requests in its buffers. Closing with a reset discards
+		// them, so that none is executed after a later one.
+		_ = tcp.SetLinger(0)
+	}
+
+	return conn, err
 }

@@ -232,6 +232,9 @@ func (c Config) secrets() []Secret {
 	if c.TLS != nil {
 		secrets = append(secrets, c.TLS.Key, c.TLS.Passphrase)
 	}
+	if c.Proxy != nil {
+		secrets = append(secrets, c.Proxy.Password)
+	}
 	if s := c.SASL; s != nil {
 		secrets = append(secrets, s.Password, s.OAuth.Token, s.OAuth.ClientSecret, s.AWS.SecretKey, s.AWS.SessionToken)
 	}

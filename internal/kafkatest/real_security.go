@@ -28,9 +28,12 @@ const (
 	ListenerExpired = "EXPIRED"  // has a certificate that has expired
 	ListenerSASL    = "LOGIN"    // without TLS: PLAIN, both SCRAM, OAUTHBEARER
 	ListenerSASLTLS = "LOGINTLS" // the same with TLS
+	ListenerPrivate = "PRIVATE"  // TLS with PLAIN or SCRAM, advertised as [PrivateHost]
 )
 
-var securityListeners = []string{ListenerTLS, ListenerMutual, ListenerExpired, ListenerSASL, ListenerSASLTLS}
+var securityListeners = []string{
+	ListenerTLS, ListenerMutual, ListenerExpired, ListenerSASL, ListenerSASLTLS, ListenerPrivate,
+}
 
 // The users of a secure cluster. Root may do everything, the others what a test grants them.
 const (
@@ -84,15 +87,21 @@ func secure(opts RealOptions, properties map[string]string, ports []int, dir str
 		enablePasswords(properties, listener)
 		enableOAuth(properties, listener)
 	}
+	enablePasswords(properties, ListenerPrivate)
 
 	return s, s.addKeys(properties, dir)
 }
 
 func (s *RealSecurity) addListener(properties map[string]string, listener string, port int) {
-	protocols := map[string]string{ListenerSASL: "SASL_PLAINTEXT", ListenerSASLTLS: "SASL_SSL"}
+	protocols := map[string]string{
+		ListenerSASL: "SASL_PLAINTEXT", ListenerSASLTLS: "SASL_SSL", ListenerPrivate: "SASL_SSL",
+	}
 	s.addresses[listener] = fmt.Sprintf("127.0.0.1:%d", port)
+	if listener == ListenerPrivate {
+		s.addresses[listener] = fmt.Sprintf("%s:%d", PrivateHost, port)
+	}
 
-	properties["listeners"] += "," + listener + "://" + s.addresses[listener]
+	properties["listeners"] += fmt.Sprintf(",%s://127.0.0.1:%d", listener, port)
 	properties["advertised.listeners"] += "," + listener + "://" + s.addresses[listener]
 	properties["listener.security.protocol.map"] += "," + listener + ":" + cmp.Or(protocols[listener], "SSL")
 }
@@ -110,7 +119,7 @@ func (s *RealSecurity) addKeys(properties map[string]string, dir string) error {
 	files := map[string]string{"ca.pem": authority.PEM, "keys.json": signer.keySet()}
 	for _, name := range []string{"server.pem", "expired.pem"} {
 		certificate, err := authority.Issue(CertificateOptions{
-			Name: "broker", Hosts: []string{"localhost", "127.0.0.1"}, Expired: name == "expired.pem",
+			Name: "broker", Hosts: []string{"localhost", "127.0.0.1", PrivateHost}, Expired: name == "expired.pem",
 		})
 		if err != nil {
 			return err

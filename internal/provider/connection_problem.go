@@ -44,6 +44,9 @@ func connectionProblem(err error, settings providerconfig.Settings) problem.Prob
 				providerconfig.EnvironmentHint(failed.Setting),
 			)
 		}
+		if settings.IgnoresAllProxy && failed.IsNetwork() {
+			text += "\nThe provider ignores ALL_PROXY. To connect through a SOCKS5 proxy, set proxy_url."
+		}
 		return problem.Errorf("", failed.Title,
 			"%s\n\nTried %s %s: %s", text, failed.Server, security(settings.Kafka), failed.Detail)
 	}
@@ -61,6 +64,9 @@ func security(config kafka.Config) string {
 		if login.Username != "" {
 			text += fmt.Sprintf(" as %q", login.Username)
 		}
+	}
+	if config.Proxy != nil {
+		text += ", through the proxy " + config.Proxy.Address
 	}
 	return text
 }

@@ -22,7 +22,7 @@ const (
 	wrongSecret  = "hunter2"
 )
 
-var secrets = []string{"pass-of-", clientSecret, wrongSecret, "PRIVATE KEY", "eyJhbGciOi"}
+var secrets = []string{"pass-of-", clientSecret, wrongSecret, proxyPassword, "PRIVATE KEY", "eyJhbGciOi"}
 
 // secureCluster has a listener for each way to connect; all tests share it.
 type secureCluster struct {
@@ -100,6 +100,11 @@ func TestRealConnection_EveryWayToAuthenticate(t *testing.T) {
 	const root = kafkatest.UserRoot
 	password := kafkatest.Password(root)
 	tokens := kafkatest.StartTokenServer(t, c.Signer, clientSecret)
+	proxy := kafkatest.StartProxy(t, kafkatest.ProxyOptions{
+		Hosts: []string{kafkatest.PrivateHost}, Username: "tunnel", Password: proxyPassword + "@/",
+	})
+	proxyURL := "://tunnel:" + proxyPassword + "%40%2F@" + proxy
+
 	for i, test := range []struct{ name, listener, blocks, environment string }{
 		{"TLS, authority as a file", kafkatest.ListenerTLS, trusted, ""},
 		{"TLS, authority as content", kafkatest.ListenerTLS, `tls { ca_pem = file("ca.pem") }`, ""},
@@ -113,6 +118,14 @@ func TestRealConnection_EveryWayToAuthenticate(t *testing.T) {
 		{"PLAIN over TLS", kafkatest.ListenerSASLTLS, trusted + login("PLAIN", root, password), ""},
 		{"SCRAM-SHA-256", kafkatest.ListenerSASL, noTLS + login("scram-sha-256", root, password), ""},
 		{"SCRAM-SHA-512", kafkatest.ListenerSASLTLS, trusted + login("scram-sha-512", root, password), ""},
+		{
+			"TLS and SCRAM through a proxy", kafkatest.ListenerPrivate,
+			trusted + login("scram-sha-512", root, password) + fmt.Sprintf("proxy_url = %q", "socks5"+proxyURL), "",
+		},
+		{
+			"proxy in the environment", kafkatest.ListenerPrivate,
+			trusted + login("scram-sha-512", root, password), "KAFKASTORAGE_PROXY_URL=socks5h" + proxyURL,
+		},
 		{
 			"SCRAM in the environment", kafkatest.ListenerSASL, noTLS,
 			"KAFKA_SASL_MECHANISM=scram-sha512 KAFKA_SASL_USERNAME=" + root + " KAFKA_SASL_PASSWORD=" + password,

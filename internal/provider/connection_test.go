@@ -17,29 +17,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// serve accepts connections until the test ends and returns its address.
-func serve(t *testing.T, handle func(net.Conn)) string {
-	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = listener.Close() })
-	go func() {
-		for {
-			conn, err := listener.Accept()
-			if err != nil {
-				return
-			}
-			go func() {
-				defer func() { _ = conn.Close() }()
-				handle(conn)
-			}()
-		}
-	}()
-	return listener.Addr().String()
-}
-
 // ignore reads what a client sends and never answers.
 func ignore(conn net.Conn) { _, _ = io.Copy(io.Discard, conn) }
 
@@ -57,7 +34,7 @@ func closedPort(t *testing.T) string {
 // advertisesElsewhere is a bootstrap server of a cluster whose broker advertises a name that cannot be resolved.
 func advertisesElsewhere(t *testing.T, broker string) string {
 	t.Helper()
-	return serve(t, func(client net.Conn) {
+	return kafkatest.Serve(t, func(client net.Conn) {
 		server, err := net.Dial("tcp", broker)
 		if err != nil {
 			return
@@ -92,7 +69,7 @@ func TestConnection_OneErrorNamesTheCause(t *testing.T) {
 	for _, test := range []struct{ server, title, cure string }{
 		{"b.invalid:9092", "Kafka server name cannot be resolved", setting},
 		{closedPort(t), "Kafka server refuses connections", setting},
-		{serve(t, ignore), "Kafka server does not answer", setting},
+		{kafkatest.Serve(t, ignore), "Kafka server does not answer", setting},
 		{advertisesElsewhere(t, fake.Bootstrap()), "Kafka server name cannot be resolved", "advertised.listeners"},
 	} {
 		start := time.Now()
@@ -110,7 +87,7 @@ func TestConnection_OneErrorNamesTheCause(t *testing.T) {
 func TestConnection_InterruptEndsTheWait(t *testing.T) {
 	t.Parallel()
 	met := make(chan struct{}, 100)
-	server := serve(t, func(conn net.Conn) {
+	server := kafkatest.Serve(t, func(conn net.Conn) {
 		met <- struct{}{}
 		ignore(conn)
 	})

@@ -4,6 +4,7 @@
 package provider_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
@@ -37,4 +38,22 @@ func TestRedpanda_AcceptsOverrideReportedAsInherited(t *testing.T) {
 	w.Write(configured(`"redpanda.remote.read" = false`))
 	w.Apply(tftest.Success).Omits(t, "Warning")
 	w.Plan(tftest.NoChanges)
+}
+
+// The local proxy maps the service's host name to the fake cluster.
+func TestMSKServerless_LeavesSegmentBytesAlone(t *testing.T) {
+	t.Parallel()
+	const host = "boot-a1.c1.kafka-serverless.eu-west-1.amazonaws.com.invalid"
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
+		Settings: map[string]kafkatest.FakeSetting{"segment.bytes": {Type: "INT", Default: "134217728", Own: true}},
+	})
+	proxy := kafkatest.StartProxy(t, kafkatest.ProxyOptions{Hosts: []string{host, "127.0.0.1"}})
+
+	w := tftest.NewWorkspace(t, "")
+	w.Env["KAFKASTORAGE_PROXY_URL"] = "socks5://" + proxy
+	w.Converge(providerBlock(strings.ReplaceAll(fake.Bootstrap(), "127.0.0.1", host), "") + topic("t", 1, ""))
+
+	// On any other cluster, the override is drift.
+	w.Write(plainKafka(fake) + topic("t", 1, ""))
+	w.Plan(tftest.Changes).Contains(t, `- "segment.bytes"`)
 }

@@ -45,6 +45,8 @@ var providerArguments = append([]argument{
 	{"bootstrap_servers", aList, envIncumbentServers, "Brokers to connect to first, as `host:port`. Default port: " +
 		"9092."},
 	{"client_id", aText, "", "Client id for the brokers' logs and quotas. Default: `terraform-provider-kafkastorage`."},
+	{"proxy_url", aSecret, "", "SOCKS5 proxy for all broker connections: `socks5://[user:password@]host[:port]`, or " +
+		"the same with `socks5h`. The proxy resolves broker host names in both cases. The default port is 1080."},
 	{"request_timeout", aText, "", "How long to wait for an answer, from `100ms` to `30m`. Default: `30s`."},
 	{
 		"platform", aText, "", "Kind of cluster: `kafka`, `event_streams` (IBM Event Streams), `msk` (Amazon MSK " +

@@ -62,6 +62,8 @@ type Settings struct {
 	AdoptExisting      bool
 	Advice             bool
 	PlanValidation     PlanValidation
+	// IgnoresAllProxy means that ALL_PROXY is set and proxy_url is not, which may explain a connection failure.
+	IgnoresAllProxy bool
 	// Unknown says that a value is known only after apply, so the cluster cannot be asked yet. limitUnknown is the same
 	// for storage_quota, which only the check of the storage limit needs.
 	Unknown, LimitUnknown bool
@@ -104,8 +106,10 @@ func Read(
 		RequestTimeout: r.timeout(),
 		TLS:            r.tls(),
 		SASL:           r.sasl(),
+		Proxy:          r.proxy(),
 		TopicPrefix:    settings.TopicPrefix,
 	}
+	settings.IgnoresAllProxy = settings.Kafka.Proxy == nil && cmp.Or(getenv("ALL_PROXY"), getenv("all_proxy")) != ""
 	maps.DeleteFunc(r.source, func(_, from string) bool { return from == FromConfiguration })
 	tflog.Info(ctx, "Provider configured", map[string]any{"from_environment": r.source})
 	return settings, r.diags
@@ -239,6 +243,25 @@ func (r *settingsReader) timeout() time.Duration {
 	return parsed
 }
 
+// proxy reads proxy_url. It returns nil if the argument is not set.
+func (r *settingsReader) proxy() *kafka.Proxy {
+	const argument = "proxy_url"
+	text := r.text(argument)
+	if text == "" {
+		return nil
+	}
+
+	proxy, err := kafka.ParseProxy(text)
+	if err != nil {
+		// With an attribute path, Terraform would print the source line, including the password.
+		r.diags.AddError("Provider setting is invalid", fmt.Sprintf(
+			"%s: %v. Use socks5://[user:password@]host[:port], and percent-encode special characters in the "+
+				"credentials.", r.origin(argument), err))
+	}
+
+	return proxy
+}
+
 // serverText finds the servers in a text: an IPv6 address in brackets, or what is between commas, semicolons, quotes
 // and the brackets of a list.
 var serverText = regexp.MustCompile(`\[[0-9a-fA-F]*:[0-9a-fA-F]*:[^]]*](:[0-9]+)?|[^][,;\s"']+`)
@@ -286,10 +309,15 @@ func (r *settingsReader) missing(argument, neededBy string) {
 
 // invalid reports a value that cannot be used. It shows the value, so it is not for secrets.
 func (r *settingsReader) invalid(argument, value, want string) {
-	name := argument
-	if source := r.source[argument]; source != "" && source != FromConfiguration {
-		name = source
-	}
 	r.diags.AddAttributeError(argumentPath(argument), "Provider setting is invalid",
-		fmt.Sprintf("%s = %q must be %s.", name, value, want))
+		fmt.Sprintf("%s = %q must be %s.", r.origin(argument), value, want))
+}
+
+// origin returns the environment variable that set an argument, or else the argument's name.
+func (r *settingsReader) origin(argument string) string {
+	if source := r.source[argument]; source != "" && source != FromConfiguration {
+		return source
+	}
+
+	return argument
 }

@@ -66,6 +66,18 @@ func TestConnectionSettings(t *testing.T) {
 	}{
 		{},
 		{
+			block:       `"proxy_url": "socks5h://u:p%40%2F@[::1]:9/"`,
+			environment: "KAFKASTORAGE_PROXY_URL=socks5://other ALL_PROXY=socks5://other",
+			want: func(s *Settings) {
+				s.Kafka.Proxy = &kafka.Proxy{Address: "[::1]:9", Username: "u", Password: secret("p@/")}
+			},
+		},
+		{
+			environment: "KAFKASTORAGE_PROXY_URL=SOCKS5://bastion",
+			want:        func(s *Settings) { s.Kafka.Proxy = &kafka.Proxy{Address: "bastion:1080"} },
+		},
+		{environment: "all_proxy=socks5://bastion", want: func(s *Settings) { s.IgnoresAllProxy = true }},
+		{
 			block: `"bootstrap_servers": ["b1:9093, b2", "::1", "[::1]:9094"]`,
 			want:  servers("b1:9093", "b2:9092", "[::1]:9092", "[::1]:9094"),
 		},
@@ -228,6 +240,17 @@ func TestConnectionSettings_Errors(t *testing.T) {
 			"KAFKA_CLIENT_KEY in the environment): tls.certificate_pem needs it."},
 		{`"tls": {"private_key_pem": "hunter2"}`, "", "Set tls.certificate_pem"},
 
+		{"", "KAFKASTORAGE_PROXY_URL=http://u:hunter2@p", "KAFKASTORAGE_PROXY_URL: the scheme must be socks5"},
+		{`"proxy_url": "localhost:1080"`, "", "proxy_url: the scheme must be socks5"},
+		{`"proxy_url": "socks5://u:hunter2%@p"`, "", "malformed"},
+		{`"proxy_url": "socks5://u:hunter2"`, "", "malformed"},
+		{`"proxy_url": "socks5://u:12/hunter2@p"`, "", "malformed"},
+		{`"proxy_url": "socks5://u:12#hunter2@p"`, "", "malformed"},
+		{`"proxy_url": "socks5://u:hunter2@:1080"`, "", "the host is missing"},
+		{`"proxy_url": "socks5://p:65536"`, "", "the port must be"},
+		{`"proxy_url": "socks5://:hunter2@p"`, "", "requires a username"},
+		{`"proxy_url": "socks5://u:` + strings.Repeat("hunter2", 37) + `@p"`, "", "255 bytes"},
+
 		{`"sasl": {}`, "", "Set sasl.mechanism"},
 		{`"sasl": {"mechanism": "plain", "password": "hunter2"}`, "", "Set sasl.username (or " +
 			"KAFKASTORAGE_SASL_USERNAME or KAFKA_SASL_USERNAME in the environment): sasl.mechanism needs it."},
@@ -303,16 +326,16 @@ func TestConnectionSettings_Accounting(t *testing.T) {
 func TestConnectionSettings_SecretsAreSensitive(t *testing.T) {
 	t.Parallel()
 	var sensitive []string
-	for _, block := range []string{"tls", "sasl", "sasl.oauth", "sasl.aws"} {
-		for name, attribute := range argumentsIn(block + ".") {
+	for _, block := range []string{"", "tls.", "sasl.", "sasl.oauth.", "sasl.aws."} {
+		for name, attribute := range argumentsIn(block) {
 			if attribute.IsSensitive() {
-				sensitive = append(sensitive, block+"."+name)
+				sensitive = append(sensitive, block+name)
 			}
 		}
 	}
 	slices.Sort(sensitive)
 	want := []string{
-		"sasl.aws.secret_key", "sasl.aws.token", "sasl.oauth.client_secret", "sasl.oauth.token",
+		"proxy_url", "sasl.aws.secret_key", "sasl.aws.token", "sasl.oauth.client_secret", "sasl.oauth.token",
 		"sasl.password", "tls.private_key_passphrase", "tls.private_key_pem",
 	}
 	if diff := cmp.Diff(want, sensitive); diff != "" {
