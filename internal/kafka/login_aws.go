@@ -12,6 +12,7 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -36,6 +37,8 @@ type AWS struct {
 	Region string
 	// Profile is a profile of the shared files.
 	Profile string
+	// SharedConfigFiles replace the default shared config file.
+	SharedConfigFiles []string
 	// AccessKey, SecretKey and SessionToken are fixed credentials.
 	AccessKey    string
 	SecretKey    Secret
@@ -103,10 +106,24 @@ func (l *awsLogin) retrieve(ctx context.Context, told string) (aws.Credentials, 
 // load sets the chain up.
 func (l *awsLogin) load(ctx context.Context, told string) error {
 	s := l.settings
+
+	// The SDK would skip an unreadable file and continue with a different identity.
+	for _, file := range s.SharedConfigFiles {
+		if _, err := os.ReadFile(file); err != nil {
+			return fmt.Errorf("reading sasl.aws.shared_config_files: %w", err)
+		}
+	}
+
 	// What the SDK would log goes to nobody: its errors come back.
-	options := []func(*config.LoadOptions) error{config.WithLogger(logging.Nop{})}
+	options := []func(*config.LoadOptions) error{
+		config.WithLogger(logging.Nop{}),
+		config.WithDefaultRegion(told), // for requests to STS
+	}
 	if s.Profile != "" {
 		options = append(options, config.WithSharedConfigProfile(s.Profile))
+	}
+	if len(s.SharedConfigFiles) > 0 {
+		options = append(options, config.WithSharedConfigFiles(s.SharedConfigFiles))
 	}
 	if s.AccessKey != "" {
 		options = append(options, config.WithCredentialsProvider(
@@ -120,9 +137,6 @@ func (l *awsLogin) load(ctx context.Context, told string) error {
 		return err
 	}
 	l.region = loaded.Region
-	if loaded.Region == "" {
-		loaded.Region = told // for asking STS
-	}
 	provider := loaded.Credentials
 	switch {
 	case s.WebIdentityTokenFile != "":

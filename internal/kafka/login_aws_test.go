@@ -190,6 +190,14 @@ func TestAWSLogin_EveryIdentity(t *testing.T) {
 		[]byte("[ops]\naws_access_key_id = AKOPS\naws_secret_access_key = ops-secret\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
+	// HCP Terraform provides dynamic credentials in a file like this.
+	shared := filepath.Join(t.TempDir(), "config")
+	profile := fmt.Sprintf("[default]\nrole_arn = %s\nweb_identity_token_file = %s\n", role, file)
+	if err := os.WriteFile(shared, []byte(profile), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
 	stsServer(t, func(form url.Values) bool {
 		switch form.Get("Action") {
 		case "AssumeRole":
@@ -212,6 +220,8 @@ func TestAWSLogin_EveryIdentity(t *testing.T) {
 		"role":         {assume, "ASIATEMP", "temp-secret"},
 		"web identity": {webIdentity, "ASIATEMP", "temp-secret"},
 		"profile":      {AWS{Region: "eu-west-1", Profile: "ops"}, "AKOPS", "ops-secret"},
+		"config file":  {AWS{SharedConfigFiles: []string{shared}}, "ASIATEMP", "temp-secret"},
+		"missing file": {AWS{SharedConfigFiles: []string{shared + ".missing"}}, "shared_config_files", ""},
 		"refused":      {refused, "AccessDenied: not this one", ""},
 		"no region":    {AWS{AccessKey: "AK", SecretKey: NewSecret("SK")}, "the region is not known", ""},
 	} {
@@ -219,7 +229,11 @@ func TestAWSLogin_EveryIdentity(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 			defer cancel()
 			login := &awsLogin{settings: one.settings, timeout: 10 * time.Second}
-			_, payload, err := login.Authenticate(ctx, "kafka.example:9098")
+			address := "kafka.example:9098"
+			if one.settings.SharedConfigFiles != nil {
+				address = "b-1.x.c2.kafka.eu-west-1.amazonaws.com:9098" // the only source of the region
+			}
+			_, payload, err := login.Authenticate(ctx, address)
 			if one.secret == "" {
 				var token *TokenError
 				if !errors.As(err, &token) || !strings.Contains(token.Reason, one.key) {

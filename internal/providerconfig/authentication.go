@@ -147,6 +147,7 @@ func (r *settingsReader) aws() kafka.AWS {
 	settings := kafka.AWS{
 		Region:               r.text("sasl.aws.region"),
 		Profile:              r.text("sasl.aws.profile"),
+		SharedConfigFiles:    r.list("sasl.aws.shared_config_files"),
 		AccessKey:            r.text("sasl.aws.access_key"),
 		SecretKey:            kafka.NewSecret(r.text("sasl.aws.secret_key")),
 		SessionToken:         kafka.NewSecret(r.text("sasl.aws.token")),

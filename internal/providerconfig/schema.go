@@ -99,6 +99,8 @@ var providerArguments = append([]argument{
 
 	{"sasl.aws.region", aText, "KAFKA_SASL_IAM_AWS_REGION", "Region. Default: the one in the brokers' names."},
 	{"sasl.aws.profile", aText, "", "Profile in the shared files."},
+	{"sasl.aws.shared_config_files", aList, "", "Paths of the shared config files. Each file must exist. A comma " +
+		"separates paths, and `~` is not expanded. Default: `AWS_CONFIG_FILE`, or else `~/.aws/config`."},
 	{"sasl.aws.access_key", aText, "", "Access key id."},
 	{"sasl.aws.secret_key", aSecret, "", "Secret access key."},
 	{"sasl.aws.token", aSecret, "", "Session token of temporary credentials."},

@@ -184,6 +184,10 @@ func TestConnectionSettings(t *testing.T) {
 			}),
 		},
 		{
+			block: `"sasl": {"mechanism": "aws-iam", "aws": {"shared_config_files": ["a", "b"]}}`,
+			want:  aws(kafka.AWS{SharedConfigFiles: []string{"a", "b"}}),
+		},
+		{
 			environment: "KAFKA_SASL_MECHANISM=aws-iam AWS_ROLE_ARN=arn AWS_WEB_IDENTITY_TOKEN_FILE=f",
 			want:        aws(kafka.AWS{}), // the SDK reads both
 		},
