@@ -26,6 +26,8 @@ import (
 type FakeOptions struct {
 	// Brokers is the number of brokers; 0 means 3.
 	Brokers int
+	// ClusterID replaces kfake's constant cluster ID.
+	ClusterID string
 	// Version is a release such as "3.8", whose requests and, with Config, tiered settings the cluster is limited to.
 	Version string
 	// Config are broker settings, such as log.segment.bytes, as far as kfake knows them.
@@ -93,6 +95,9 @@ func NewFake(options FakeOptions) (*Fake, error) {
 		kfake.NumBrokers(options.Brokers), kfake.DefaultNumPartitions(1),
 		kfake.ListenFn(late(wire.listen, options.Delay)),
 	}, options.Options...)
+	if options.ClusterID != "" {
+		opts = append(opts, kfake.ClusterID(options.ClusterID))
+	}
 	if options.Rights != nil {
 		acls, err := aclsOf(options.Rights)
 		if err != nil {

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
-	"strconv"
 	"time"
 
 	"github.com/hashicorp/terraform-plugin-framework/attr"
@@ -111,6 +110,7 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 		return
 	}
 	config.fillCreated(c, topic)
+	resp.Diagnostics.Append(saveClusterID(ctx, resp.Private, c)...)
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, config.Name)...)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &config)...)
 }
@@ -194,13 +194,8 @@ func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp
 	case !found:
 		resp.State.RemoveResource(ctx)
 	default:
-		if state.isAnother(topic) {
-			resp.Diagnostics.AddAttributeWarning(path.Root("name"), "Topic is not the one in the state",
-				fmt.Sprintf("%q in cluster %s has another topic_id: it was made anew, or this is another cluster. "+
-					"An apply takes it over.", topic.Name, c.snapshot.ClusterID))
-			resp.Diagnostics.Append(resp.Private.SetKey(ctx, seenKey, []byte(strconv.Quote(topic.ID)))...)
-			topic.ID = state.TopicID.ValueString()
-		}
+		state.loadClusterID(ctx, req.Private)
+		topic.ID = s.guard.refreshID(ctx, c, &state, resp)
 		if had := state.ReplicationFactor.ValueInt64(); had > 0 && had != topic.ReplicationFactor &&
 			s.moving(ctx, topic.Name) {
 			topic.ReplicationFactor = had // while replicas move, metadata shows old and new ones together
@@ -242,6 +237,11 @@ func (r *topicResource) Update(ctx context.Context, req resource.UpdateRequest, 
 		s.reporter.recordChange(ctx, "changed", config.name())
 		state.apply(step, config)
 	}
+
+	if !config.TopicID.Equal(state.TopicID) { // the plan adopts a different topic of the same name
+		config.TopicID = types.StringValue(c.snapshot.Topics[config.name()].ID)
+		resp.Diagnostics.Append(saveClusterID(ctx, resp.Private, c)...)
+	}
 	resp.Diagnostics.Append(resp.State.Set(ctx, &config)...)
 }
 
@@ -272,6 +272,7 @@ func (m *topicModel) apply(step plan.Step, config topicModel) {
 func (r *topicResource) Delete(ctx context.Context, req resource.DeleteRequest, resp *resource.DeleteResponse) {
 	var state topicModel
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
+	state.loadClusterID(ctx, req.Private)
 	timeout, diags := state.Timeouts.Delete(ctx, defaultTimeout)
 	resp.Diagnostics.Append(diags...)
 	s, name := r.session, state.name()

@@ -4,14 +4,9 @@
 package provider
 
 import (
-	"context"
 	"fmt"
-	"strconv"
 	"strings"
 	"sync"
-
-	"github.com/hashicorp/terraform-plugin-framework/resource"
-	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
@@ -23,6 +18,8 @@ type topicGuard struct {
 	session *session
 	// metricNames are the names of the planned topics, by [topicconfig.MetricName].
 	metricNames sync.Map
+	// foreign is the set of names under which a refresh found a different topic than the one in the state.
+	foreign sync.Map
 }
 
 // checkNames refuses a plan in which one resource leaves a name and another takes it. before and after are the names
@@ -66,6 +63,15 @@ func (g *topicGuard) checkNew(before, after string) []problem.Problem {
 	if before != "" {
 		return g.usedTwice("topic", after)
 	}
+
+	// Terraform passes no private state when it deletes a tainted resource, so Delete cannot compare cluster IDs.
+	if _, foreign := g.foreign.Load(after); foreign {
+		return []problem.Problem{problem.Errorf("name", "Topic is not the one in the state",
+			"%q is tainted, but replacing it would delete a topic that this state does not manage.\n"+
+				"If this is the wrong cluster, correct bootstrap_servers. Otherwise, run terraform untaint ADDRESS "+
+				"and apply to adopt the topic first.", after)}
+	}
+
 	if g.session.settings.AdoptExisting || g.session.applies() ||
 		g.session.topics.wasRead(after) { // a tainted topic has been read
 		return nil
@@ -107,7 +113,7 @@ func (g *topicGuard) checkCurrent(c *cluster, state *topicModel) []problem.Probl
 		return nil
 	} else if !isLive {
 		return planAgain(state.name(), "was deleted")
-	} else if state.isAnother(live) {
+	} else if state.isAnother(c) {
 		return planAgain(state.name(), "was created again")
 	}
 	now := *state
@@ -136,29 +142,6 @@ func planAgain(name, what string) []problem.Problem {
 		"Plan again: since Terraform read %q, it %s. With -refresh=false a plan does not see that.", name, what)}
 }
 
-// isAnother says that a live topic is not the one that the state manages: it was made anew, or is in another cluster.
-func (m *topicModel) isAnother(live kafka.Topic) bool {
-	id := m.TopicID.ValueString()
-	return id != "" && live.ID != "" && id != live.ID
-}
-
-// seenKey is where a refresh leaves the id of another topic that it has found, for the plans that follow it.
-const seenKey = "seen_topic_id"
-
-// takeNewID plans the id of another topic that the refresh has found, where the topic is kept.
-func (m *topicModel) takeNewID(ctx context.Context, req resource.ModifyPlanRequest, c *cluster) bool {
-	live := c.snapshot.Topics[m.name()]
-	if m == nil || !m.isAnother(live) {
-		return false
-	}
-	seen, _ := req.Private.GetKey(ctx, seenKey)
-	if string(seen) != strconv.Quote(live.ID) {
-		return false
-	}
-	m.TopicID = types.StringValue(live.ID)
-	return true
-}
-
 // checkDelete refuses to delete a topic that is protected, or that Kafka depends on. Terraform tells at plan neither of
 // a taint nor of -replace that they delete, so Delete checks again. c is nil where the cluster cannot be asked.
 func (g *topicGuard) checkDelete(c *cluster, state *topicModel) []problem.Problem {
@@ -175,7 +158,7 @@ func (g *topicGuard) checkDelete(c *cluster, state *topicModel) []problem.Proble
 	if c == nil {
 		return nil
 	}
-	if state.isAnother(c.snapshot.Topics[name]) {
+	if state.isAnother(c) {
 		return g.notInState(c, name)
 	}
 	return g.mayDelete(c, name)

@@ -40,6 +40,8 @@ type topicModel struct {
 	DeleteRemoteData   types.Bool     `tfsdk:"delete_remote_data_on_disable"`
 	Throughput         types.Int64    `tfsdk:"throughput_bytes_per_second"`
 	Timeouts           timeouts.Value `tfsdk:"timeouts"`
+
+	clusterID string // from the private state; empty if it has not been recorded yet
 }
 
 // Schema describes the resource. Every attribute costs CPU time on every topic of every plan, so keep it small.
@@ -190,7 +192,7 @@ func (m *topicModel) complete(state *topicModel, after plan.Topic) {
 	m.ID, m.TopicID = m.Name, types.StringUnknown()
 	m.ReservedBytes, m.ReservationSummary = types.Int64Unknown(), types.StringUnknown()
 	if state != nil {
-		m.TopicID = state.TopicID
+		m.TopicID, m.clusterID = state.TopicID, state.clusterID
 	}
 }
 

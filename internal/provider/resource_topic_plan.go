@@ -58,6 +58,7 @@ func newTopicPlanner(
 	p := &topicPlanner{session: s, req: req, resp: resp}
 	if !req.State.Raw.IsNull() {
 		resp.Diagnostics.Append(req.State.Get(ctx, &p.state)...)
+		p.state.loadClusterID(ctx, req.Private)
 	}
 
 	switch {

@@ -1,0 +1,105 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+
+	"github.com/hashicorp/terraform-plugin-framework/diag"
+	"github.com/hashicorp/terraform-plugin-framework/path"
+	"github.com/hashicorp/terraform-plugin-framework/resource"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+)
+
+// A topic is identified by its topic ID. Kafka before 2.8 has none, so the cluster ID stands in: it detects a different
+// cluster, though not a topic that was recreated in the same one.
+
+// Keys of the private state.
+const (
+	// clusterIDKey stores the ID of the cluster that has the managed topic.
+	clusterIDKey = "cluster_id"
+	// seenKey stores the ID of a different topic that a refresh found under the same name, or else of its cluster.
+	seenKey = "seen_topic_id"
+)
+
+// privateState is the framework's private state, whose type is not exported.
+type privateState interface {
+	GetKey(ctx context.Context, key string) ([]byte, diag.Diagnostics)
+	SetKey(ctx context.Context, key string, value []byte) diag.Diagnostics
+}
+
+func privateString(ctx context.Context, private privateState, key string) string {
+	var value string
+	encoded, _ := private.GetKey(ctx, key) // fails only for keys that the framework reserves
+	_ = json.Unmarshal(encoded, &value)    // a missing key yields ""
+
+	return value
+}
+
+func setPrivateString(ctx context.Context, private privateState, key, value string) diag.Diagnostics {
+	encoded, _ := json.Marshal(value) // cannot fail for a string
+	return private.SetKey(ctx, key, encoded)
+}
+
+// loadClusterID completes a model that was decoded from the state.
+func (m *topicModel) loadClusterID(ctx context.Context, private privateState) {
+	if m != nil {
+		m.clusterID = privateString(ctx, private, clusterIDKey)
+	}
+}
+
+func saveClusterID(ctx context.Context, private privateState, c *cluster) diag.Diagnostics {
+	return setPrivateString(ctx, private, clusterIDKey, c.snapshot.ClusterID)
+}
+
+// isAnother reports whether the cluster has a topic of this name that is not the one in the state.
+func (m *topicModel) isAnother(c *cluster) bool {
+	live, exists := c.snapshot.Topics[m.name()]
+	if id := m.TopicID.ValueString(); id != "" && live.ID != "" {
+		return id != live.ID
+	}
+
+	exists = exists || c.snapshot.Unreadable[m.name()] != nil
+	return exists && m.clusterID != "" && c.snapshot.ClusterID != "" && m.clusterID != c.snapshot.ClusterID
+}
+
+// refreshID returns the topic ID for the refreshed state. If the live topic is a different one, the state keeps its IDs
+// until an apply adopts that topic: a destroy also starts with a refresh, and must not delete it.
+func (g *topicGuard) refreshID(ctx context.Context, c *cluster, state *topicModel, resp *resource.ReadResponse) string {
+	live := c.snapshot.Topics[state.name()]
+	if !state.isAnother(c) {
+		resp.Diagnostics.Append(saveClusterID(ctx, resp.Private, c)...)
+		return live.ID
+	}
+
+	g.foreign.Store(live.Name, true)
+	resp.Diagnostics.Append(setPrivateString(ctx, resp.Private, seenKey, cmp.Or(live.ID, c.snapshot.ClusterID))...)
+	resp.Diagnostics.AddAttributeWarning(path.Root("name"), "Topic is not the one in the state", fmt.Sprintf(
+		"%q in cluster %s has a different topic_id or cluster ID: it was recreated, or this is another cluster. "+
+			"An apply adopts it.", live.Name, c.snapshot.ClusterID))
+
+	return state.TopicID.ValueString()
+}
+
+// takeNewID plans to adopt the different topic that a refresh found, and reports whether there is one.
+func (m *topicModel) takeNewID(ctx context.Context, req resource.ModifyPlanRequest, c *cluster) bool {
+	if m == nil || !m.isAnother(c) {
+		return false
+	}
+
+	id := c.snapshot.Topics[m.name()].ID
+	if privateString(ctx, req.Private, seenKey) != cmp.Or(id, c.snapshot.ClusterID) {
+		return false
+	}
+
+	m.TopicID, m.clusterID = types.StringValue(id), c.snapshot.ClusterID
+	if id == "" {
+		m.TopicID = types.StringUnknown() // without a diff, Terraform would not call Update to save the cluster ID
+	}
+
+	return true
+}
