@@ -39,20 +39,24 @@ test:
 # The race detector, where calls share state. By GOFLAGS it is also in the provider that the tests build for Terraform.
 test-race: export GOFLAGS := $(shell go env GOFLAGS) -race
 test-race: export GORACE := halt_on_error=1 atexit_sleep_ms=0
-test-race: tests := Server|Requests|TopicList|Quota_Refuses|Access_Adds|Access_Says|Validation|Docs_AccessModule
+test-race: tests := Server|Requests|TopicList|Quota_Refuses|Access_(Grants|Moves|Reports)|Validation|Docs_AccessModule
 test-race:
 	@.ci/test -tags= ./internal/kafka ./internal/quota
 	@.ci/terraform any .ci/test -tags= -run '^Test($(tests))' ./internal/provider
 
-# The provider's tests on other versions than the one on PATH, without those for which Terraform's version makes no
-# difference, and a few on OpenTofu.
-test-versions: test-oldest test-newest test-tofu
+# Runs the tests that depend on a version: on the oldest and newest Terraform, on OpenTofu, and on older Kafka.
+test-versions: test-oldest test-newest test-tofu test-tofu-1.11 test-kafka-2.4.1 test-kafka-3.6.2
 
 test-oldest test-newest: tests := -skip '^TestDocs|^TestConnection'
-test-tofu: tests := -run '^TestFunction|^TestReservedStorage|^TestImport|^TestQuota_RefusesOnlyGrowth|_Lifecycle$$'
+test-tofu test-tofu-1.11: tests := \
+	-run '^TestFunction|^TestReservedStorage|^TestImport|^TestQuota_RefusesOnlyGrowth|_Lifecycle$$'
 
-test-oldest test-newest test-tofu: test-%:
+test-oldest test-newest test-tofu test-tofu-1.11: test-%:
 	@.ci/terraform $* .ci/test -tags= $(tests) ./internal/provider
+
+# Any Kafka version that supports ZooKeeper works here. `make test` runs the same tests on 2.8.
+test-kafka-%:
+	@TEST_ZOOKEEPER_KAFKA=$* .ci/terraform any .ci/test -run '^TestRealZooKeeper' ./internal/provider ./internal/kafka
 
 demo:
 	@.ci/terraform any go run ./internal/cmd/demo
@@ -61,4 +65,4 @@ bench:
 	@.ci/terraform any go run ./internal/cmd/bench $(ARGS)
 
 .PHONY: default build install fmt lint generate figures messages demo bench
-.PHONY: test test-race test-versions test-oldest test-newest test-tofu
+.PHONY: test test-race test-versions test-oldest test-newest test-tofu test-tofu-1.11

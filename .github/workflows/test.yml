@@ -31,13 +31,13 @@ jobs:
       - run: .ci/run
 
   versions:
-    name: Terraform ${{ matrix.version }}
+    name: Versions (${{ matrix.version }})
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        version: [oldest, newest, tofu]
+        version: [oldest, newest, tofu, tofu-1.11, kafka-2.4.1, kafka-3.6.2]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

@@ -1,0 +1,205 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+//go:build real
+
+package provider_test
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+// The tests named TestRealZooKeeper_* run on Kafka 2.8 in `make test`, and on 2.4 and 3.6 in `make test-versions`.
+
+// freshZooKeeper returns the shared cluster of three ZooKeeper-mode brokers, without topics.
+func freshZooKeeper(t *testing.T) secureCluster {
+	t.Helper()
+	real := freshReal(t, kafkatest.RealOptions{ZooKeeper: true, Nodes: 3, Security: true})
+
+	return secureCluster{realCluster: real, RealSecurity: real.Security(t)}
+}
+
+// allResources configures every resource that the cluster's version supports. All of them change with the revision.
+func allResources(c secureCluster, revision int) string {
+	configuration := fmt.Sprintf(`
+resource "kafkastorage_topic" "t" {
+  name               = "t"
+  partitions         = %[1]d
+  replication_factor = %[1]d
+  config             = { "retention.bytes" = %[1]d000000000 }
+}
+resource "kafkastorage_access" "app" {
+  principal = "User:lifecycle"
+  topics    = { write = ["t"], read = ["revision-%[1]d"] }
+}
+`, revision)
+	if !c.AtLeast(2, 7) {
+		return configuration
+	}
+
+	return configuration + fmt.Sprintf(`
+resource "kafkastorage_scram_credential" "app" {
+  username  = "lifecycle"
+  mechanism = "SCRAM-SHA-512"
+  password  = "password-%[1]d"
+}
+resource "kafkastorage_client_quota" "app" {
+  user               = "lifecycle"
+  producer_byte_rate = %[1]d000000
+}
+`, revision)
+}
+
+// securityObjects counts the cluster's ACLs, SCRAM credentials and client quotas.
+func securityObjects(c secureCluster) int {
+	c.t.Helper()
+	c.Settle(c.t)
+
+	acls, err := kafkatest.ACLs(c.t.Context(), c.Bootstrap())
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	if !c.AtLeast(2, 7) {
+		return len(acls)
+	}
+
+	credentials, quotas, err := c.client.Accounts(c.t.Context())
+	if err != nil {
+		c.t.Fatal(err)
+	}
+
+	return len(acls) + credentials + quotas
+}
+
+func TestRealZooKeeper_AllResources(t *testing.T) {
+	c := freshZooKeeper(t)
+	before := securityObjects(c)
+	w := tftest.WithProvider(t, c.as(kafkatest.UserRoot, "storage_quota { capacity_bytes = 50000000000 }"))
+
+	for revision := 1; revision <= 2; revision++ {
+		w.Write(allResources(c, revision))
+		w.Apply(tftest.Success)
+		c.Settle(t)
+		w.Plan(tftest.NoChanges).Omits(t, "Warning")
+	}
+	c.sets("t", map[string]string{"retention.bytes": "2000000000"})
+	if c.AtLeast(2, 7) {
+		app := c.ClientAs(t, "lifecycle", "password-2")
+		c.do(func(ctx context.Context) error { return app.Produce(ctx, "t", "record") })
+	}
+
+	w.MustRun(tftest.Success, "state", "rm", topicT)
+	importTopic(w, "t")
+	w.Plan(tftest.NoChanges)
+
+	w.ExpectError(topic("t", 20, `config = { "retention.bytes" = 2000000000 }`), titleLimit)
+
+	w.Write("")
+	w.Apply(tftest.Success).Contains(t, "0 added, 0 changed")
+	if after := securityObjects(c); after != before || c.has("t") {
+		t.Errorf("%d ACLs, credentials and quotas, want %d; topic exists: %t", after, before, c.has("t"))
+	}
+}
+
+// KAFKASTORAGE_CASES sets the number of replacements.
+func TestRealZooKeeper_ReplacesTopic(t *testing.T) {
+	cases, err := strconv.Atoi(os.Getenv(casesVariable))
+	if err != nil {
+		cases = 2
+	}
+
+	c := freshZooKeeper(t)
+	w := tftest.NewWorkspace(t, plainKafka(c)+topic("t", 6, "replication_factor = 3"))
+	w.Apply(tftest.Success)
+
+	for i := range cases {
+		c.Produce(t, "t", 1, 10)
+		if i%2 == 0 {
+			w.Apply(tftest.Success, "-replace="+topicT)
+		} else {
+			w.Taint(topicT)
+			w.Apply(tftest.Success)
+		}
+
+		c.Settle(t)
+		if records := c.ConsumeAll(t, "t"); !c.has("t") || records != 0 {
+			t.Fatalf("replacement %d: the topic is missing or has %d old records", i, records)
+		}
+	}
+	w.Plan(tftest.NoChanges)
+}
+
+func TestRealZooKeeper_ReportsPendingDeletion(t *testing.T) {
+	c := freshZooKeeper(t)
+	c.create(kafkatest.RealTopic{Name: "t", ReplicationFactor: 3})
+	restart := c.StopBroker(t, 3)
+	defer restart()
+	if err := c.client.Delete(t.Context(), "t"); err != nil {
+		t.Fatal(err)
+	}
+
+	w := tftest.WithProvider(t, providerBlock(c.Bootstrap(), "adopt_existing = true"))
+	w.Write(topic("t", 1, `timeouts = { create = "2s" }`))
+	w.Apply(tftest.Failure).Contains(t, "Error: Topic is still being deleted", "timeouts.create")
+
+	w.Write(topic("t", 1, ""))
+	apply := w.Start("apply", "-no-color", "-auto-approve")
+	restart()
+	apply.Wait().Contains(t, "Apply complete! Resources: 1 added")
+}
+
+func TestRealZooKeeper_KeepsTopicOfAnotherCluster(t *testing.T) {
+	own, other := freshZooKeeper(t), freshReal(t, kafkatest.RealOptions{ZooKeeper: true})
+	other.create(kafkatest.RealTopic{Name: "t"})
+	w := tftest.NewWorkspace(t, plainKafka(own)+topic("t", 1, ""))
+	w.Apply(tftest.Success)
+
+	w.Write(plainKafka(other) + topic("t", 1, ""))
+	w.Destroy(tftest.Failure).Contains(t, "Error: "+titleAnother)
+	if !other.has("t") {
+		t.Error("the other cluster's topic was deleted")
+	}
+}
+
+func TestRealZooKeeper_RejectsTieredStorage(t *testing.T) {
+	c := freshZooKeeper(t)
+	c.create(kafkatest.RealTopic{Name: "existing"})
+	title, fix := "Kafka version does not support tiered storage", "3.6"
+	if c.AtLeast(3, 6) {
+		title, fix = "Cluster has no tiered storage", "remote.log.storage.system.enable"
+	}
+
+	w := tftest.WithProvider(t, plainKafka(c))
+	w.ExpectError(tiered(`"existing"`, ""), title, fix).Omits(t, "DescribeConfigs")
+	w.ExpectError(configured(`"remote.storage.enable" = true, "local.retention.ms" = 3600000`), title, fix)
+}
+
+func TestRealZooKeeper_PlansWithReadOnlyCredentials(t *testing.T) {
+	c := freshZooKeeper(t)
+	c.create(kafkatest.RealTopic{Name: "existing"})
+	c.SetGrants(t, kafkatest.UserWriter,
+		kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}, TopicPrefix: "*"},
+		kafkatest.Grant{Operations: []string{"DescribeConfigs"}})
+
+	tftest.NewWorkspace(t, c.as(kafkatest.UserWriter, "")+topic("t", 1, "")).Plan(tftest.Changes)
+}
+
+func TestRealZooKeeper_ReportsVersion(t *testing.T) {
+	w := tftest.NewWorkspace(t, plainKafka(freshZooKeeper(t))+`
+data "kafkastorage_cluster" "this" {}
+output "version" { value = data.kafkastorage_cluster.this.version }
+`)
+
+	want := kafkatest.ZooKeeperVersion()
+	if got := fmt.Sprint(w.Outputs()["version"]); !strings.HasPrefix(want, got+".") {
+		t.Errorf("Kafka %s is reported as %s", want, got)
+	}
+}
