@@ -53,7 +53,7 @@ func (v *brokerValidator) validateCreate(ctx context.Context, c *cluster, change
 	// Without a visible topic, the snapshot cannot tell that the credentials are read-only.
 	var rejected *kafka.Error
 	denied := errors.As(err, &rejected) && rejected.Request == "CreateTopics" && kafka.IsAuthorization(err)
-	if denied && len(c.Topics) == 0 && !v.session.applies() && !client.MayWrite(ctx, name) {
+	if denied && len(c.Topics) == 0 && !client.MayWrite(ctx, name) {
 		return v.notValidated(nil)
 	}
 
@@ -154,8 +154,7 @@ func (v *brokerValidator) validateSettings(
 // the user may only read.
 func (v *brokerValidator) notValidated(answer error) []problem.Problem {
 	const title = "The cluster did not validate the whole plan"
-	if v.session.applies() || v.session.settings.PlanValidation == providerconfig.ValidateOffline ||
-		!v.session.reporter.isFirst(title) {
+	if v.session.settings.PlanValidation == providerconfig.ValidateOffline || !v.session.reporter.isFirst(title) {
 		return nil
 	}
 	why := "This user may only read topics."
@@ -172,6 +171,5 @@ func (v *brokerValidator) notValidated(answer error) []problem.Problem {
 // isEnabled says whether plans are validated by the cluster: not offline, and not with credentials that only read,
 // because all that they would learn is what they may not do. Nobody applies with such credentials.
 func (v *brokerValidator) isEnabled(c *cluster) bool {
-	return v.session.settings.PlanValidation != providerconfig.ValidateOffline &&
-		(v.session.applies() || !c.snapshot.ReadOnly)
+	return v.session.settings.PlanValidation != providerconfig.ValidateOffline && !c.snapshot.ReadOnly
 }
