@@ -24,6 +24,8 @@ type Capabilities struct {
 	Version topicconfig.Version
 	// ZooKeeper says that the cluster runs 3.9, the last version with ZooKeeper, in that mode.
 	ZooKeeper bool
+	// KRaft is set if the broker reports a metadata.version, as all KRaft brokers do from 3.3 on.
+	KRaft bool
 	// TieredStorage is remote.log.storage.system.enable as a broker shows it. What
 	// counts is the controller's file, which no request reads; the two are meant to
 	// be the same.
@@ -61,12 +63,12 @@ func (c *Client) readCapabilities(ctx context.Context) (Capabilities, error) {
 	if err != nil {
 		return Capabilities{}, err
 	}
-	var known Capabilities
-	var versionErr error
-	known.Version, known.ZooKeeper, versionErr = c.version(ctx, snapshot.Declared)
-	if isCancelled(versionErr) {
-		return Capabilities{}, versionErr
+
+	known, err := c.readVersion(ctx, snapshot.Declared)
+	if isCancelled(err) {
+		return Capabilities{}, err
 	}
+
 	values, err := c.brokerSettings(ctx, snapshot, tieringEnable, checkIntervalMs, taskIntervalMs)
 	switch values[tieringEnable] {
 	case "true":
@@ -129,21 +131,23 @@ func (c *Client) settingsOf(ctx context.Context, of Broker, names []string) (map
 	return values, nil
 }
 
-// version asks a broker for its version.
-func (c *Client) version(
-	ctx context.Context, declared map[string]topicconfig.Type,
-) (version topicconfig.Version, zooKeeper bool, err error) {
+// readVersion returns the capabilities that follow from a broker's ApiVersions response. If the request fails, the
+// version is the one that the declared topic settings imply.
+func (c *Client) readVersion(ctx context.Context, declared map[string]topicconfig.Type) (Capabilities, error) {
 	floor := versionFromSettings(declared)
-	answer, _, err := c.send(ctx, kmsg.NewPtrApiVersionsRequest())
-	if err != nil {
-		return floor, false, err
+	response, _, err := answerTo[*kmsg.ApiVersionsResponse](ctx, c, kmsg.NewPtrApiVersionsRequest())
+	if err != nil || response.ErrorCode != 0 {
+		return Capabilities{Version: floor}, err
 	}
-	response, ok := answer.(*kmsg.ApiVersionsResponse)
-	if !ok || response.ErrorCode != 0 {
-		return floor, false, errors.New("the answer to ApiVersions tells nothing")
+
+	for _, feature := range response.SupportedFeatures {
+		if version := versionFromLevel(feature.MaxVersion); feature.Name == "metadata.version" && version.Known() {
+			return Capabilities{Version: version, KRaft: true}, nil
+		}
 	}
-	version, zooKeeper = versionFromAnswer(response, floor)
-	return version, zooKeeper, nil
+
+	version, zooKeeper := versionFromAnswer(response, floor)
+	return Capabilities{Version: version, ZooKeeper: zooKeeper}, nil
 }
 
 // versionFromAnswer reads what a broker supports. Its highest level of metadata.version belongs
@@ -154,14 +158,6 @@ func (c *Client) version(
 func versionFromAnswer(
 	response *kmsg.ApiVersionsResponse, floor topicconfig.Version,
 ) (version topicconfig.Version, zooKeeper bool) {
-	for _, feature := range response.SupportedFeatures {
-		if feature.Name == "metadata.version" {
-			if version := versionFromLevel(feature.MaxVersion); version.Known() {
-				return version, false
-			}
-		}
-	}
-
 	supported := kversion.FromApiVersionsResponse(response)
 	guess := versionFromGuess(supported.VersionGuess())
 

@@ -24,7 +24,8 @@ func TestRealCapabilities_TellVersionAndTier(t *testing.T) {
 		t.Run(release, func(t *testing.T) {
 			version, _ := topicconfig.ParseVersion(release)
 			want := kafka.Capabilities{
-				Version: version, TieredStorage: topicconfig.SupportOn, CheckIntervalMs: 500, TaskIntervalMs: 500,
+				Version: version, KRaft: true,
+				TieredStorage: topicconfig.SupportOn, CheckIntervalMs: 500, TaskIntervalMs: 500,
 			}
 			real := kafkatest.StartReal(t, kafkatest.RealOptions{Version: release, Tiered: true})
 			client := over(t, 20*time.Second, nil, strings.Split(real.Bootstrap(), ",")...)

@@ -32,6 +32,7 @@ func TestCapabilities_AreAskedOnceForAllCallers(t *testing.T) {
 	client := opened(t, fake, 10*time.Second)
 	want := kafka.Capabilities{
 		Version:       topicconfig.Version{Major: 4, Minor: 4}, // what the fake stands for
+		KRaft:         true,
 		TieredStorage: topicconfig.SupportOn, CheckIntervalMs: 300000, TaskIntervalMs: 30000,
 	}
 	var group sync.WaitGroup

@@ -72,6 +72,7 @@ type Client struct {
 	moves        once[map[string][]Move]
 	elsewhere    once[map[string]string]
 	disks        once[quota.Disks]
+	deletesAny   once[bool]
 	offsets      once[map[string][]quota.Offsets]
 }
 

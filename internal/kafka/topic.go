@@ -230,6 +230,28 @@ func (c *Client) MayWrite(ctx context.Context, name string) bool {
 	return topic.Rights.write()
 }
 
+// allClusterOperations are the operations that Kafka reports for the cluster resource (AclEntry.supportedOperations).
+const allClusterOperations Rights = 1<<kmsg.ACLOperationCreate | 1<<kmsg.ACLOperationAlter |
+	1<<kmsg.ACLOperationDescribe | 1<<kmsg.ACLOperationClusterAction | 1<<kmsg.ACLOperationDescribeConfigs |
+	1<<kmsg.ACLOperationAlterConfigs | 1<<kmsg.ACLOperationIdempotentWrite
+
+// MayDeleteAnyTopic reports whether the principal appears to have Delete on the cluster, which in KRaft overrides the
+// ACLs of topics (ControllerApis.handleDeleteTopics, Apache Kafka 4.4). Kafka does not report that operation, but an
+// ACL for All includes it and shows as every other one.
+func (c *Client) MayDeleteAnyTopic(ctx context.Context) bool {
+	allowed, _ := c.deletesAny.get(func() (bool, error) {
+		capabilities, err := c.Capabilities(ctx)
+		if err != nil || !capabilities.KRaft {
+			return false, err
+		}
+
+		rights, reported, err := c.rightsOnCluster(ctx)
+		return reported && rights&allClusterOperations == allClusterOperations, err
+	})
+
+	return allowed
+}
+
 // readsOnly reports whether the principal may change nothing that the cluster shows: no
 // topic grants a right to write, and the cluster none to create. Such credentials
 // plan and never apply. Where any of it is not told, or there is no topic to tell it, the answer is no.

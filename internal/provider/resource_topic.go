@@ -283,7 +283,7 @@ func (r *topicResource) Delete(ctx context.Context, req resource.DeleteRequest, 
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	resp.Diagnostics.Append(s.reporter.report(s.guard.checkDelete(c, &state), topicAttribute)...)
+	resp.Diagnostics.Append(s.reporter.report(s.guard.checkDelete(ctx, c, &state), topicAttribute)...)
 	if resp.Diagnostics.HasError() {
 		return
 	}

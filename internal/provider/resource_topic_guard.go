@@ -4,6 +4,7 @@
 package provider
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"sync"
@@ -144,7 +145,7 @@ func planAgain(name, what string) []problem.Problem {
 
 // checkDelete refuses to delete a topic that is protected, or that Kafka depends on. Terraform tells at plan neither of
 // a taint nor of -replace that they delete, so Delete checks again. c is nil where the cluster cannot be asked.
-func (g *topicGuard) checkDelete(c *cluster, state *topicModel) []problem.Problem {
+func (g *topicGuard) checkDelete(ctx context.Context, c *cluster, state *topicModel) []problem.Problem {
 	name := state.name()
 	protected := g.session.settings.DeletionProtection
 	if !state.DeletionProtection.IsNull() {
@@ -161,7 +162,8 @@ func (g *topicGuard) checkDelete(c *cluster, state *topicModel) []problem.Proble
 	if state.isAnother(c) {
 		return g.notInState(c, name)
 	}
-	return g.mayDelete(c, name)
+
+	return append(c.CheckDelete(name), g.checkDeletePermission(ctx, c, name)...)
 }
 
 // notInState is the deletion of a topic that only has the name of the state's.
@@ -176,14 +178,19 @@ func (g *topicGuard) notInState(c *cluster, name string) []problem.Problem {
 	return []problem.Problem{found}
 }
 
-// mayDelete refuses to delete what Kafka depends on. A missing right is a warning, because the cluster can grant it for
-// all topics without telling (ControllerApis.handleDeleteTopics, Apache Kafka 4.4): a delete has no validate-only form.
-func (g *topicGuard) mayDelete(c *cluster, name string) []problem.Problem {
-	problems := c.CheckDelete(name)
-	rights := c.snapshot.Topics[name].Rights
-	if !g.session.applies() && g.session.validator.isEnabled(c) && rights.Denies(kafka.OperationDelete) {
-		problems = append(problems, problem.Warnf("", "Right to delete the topic may be missing",
-			"%q: %s", name, c.Login.Grant(name, "Delete")))
+// checkDeletePermission only warns: DeleteTopics has no validate-only form, and Kafka does not report every permission
+// that allows it.
+func (g *topicGuard) checkDeletePermission(ctx context.Context, c *cluster, name string) []problem.Problem {
+	s := g.session
+	if s.applies() {
+		return nil // the plan has shown the warning
 	}
-	return problems
+
+	denied := c.snapshot.Topics[name].Rights.Denies(kafka.OperationDelete)
+	if !denied || !s.validator.isEnabled(c) || s.client.MayDeleteAnyTopic(ctx) {
+		return nil
+	}
+
+	return []problem.Problem{problem.Warnf("", "Right to delete the topic may be missing",
+		"%q: %s", name, c.Login.Grant(name, "Delete"))}
 }

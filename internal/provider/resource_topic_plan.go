@@ -96,7 +96,7 @@ func (p *topicPlanner) claimNames() bool {
 }
 
 func (p *topicPlanner) planDestroy(ctx context.Context) {
-	if p.report(p.session.guard.checkDelete(p.cluster, p.state)) {
+	if p.report(p.session.guard.checkDelete(ctx, p.cluster, p.state)) {
 		p.report(p.session.loss.checkDeletion(ctx, p.cluster, p.state.name()))
 	}
 }

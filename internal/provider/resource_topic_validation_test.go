@@ -79,3 +79,23 @@ func TestValidation_MissingCreateIsFoundAtPlan(t *testing.T) {
 		}
 	}
 }
+
+func TestValidation_AllOnClusterAllowsDeletionInKRaft(t *testing.T) {
+	t.Parallel()
+
+	for _, tt := range []struct {
+		version, onCluster string
+		warnings           int
+	}{{"3.9", "All", 0}, {"3.9", "Alter", 1}, {"2.8", "All", 1}} {
+		rights := append(kafkatest.RightsOn("*", "Alter", "AlterConfigs"), kafkatest.Right{Operation: tt.onCluster})
+		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Version: tt.version, Rights: rights})
+		fake.CreateTopic(t, "t", 1, nil)
+		w := tftest.NewWorkspace(t, plainKafka(fake)+topic("t", 1, ""))
+		importTopic(w, "t")
+
+		w.Write(plainKafka(fake))
+		if got := w.Plan(tftest.Changes); got.Count("--operation Delete") != tt.warnings {
+			t.Errorf("%+v:\n%s", tt, got.Text)
+		}
+	}
+}
