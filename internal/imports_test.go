@@ -15,8 +15,8 @@ const module = "github.com/kafkastorage/terraform-provider-kafkastorage"
 
 // order lists the packages: each imports only those before it. Tests may also import test support.
 var order = []string{
-	"units", "problem", "topicconfig", "reservation", "quota", "retention", "access", "plan", "kafka", "tfvalue",
-	"functions", "providerconfig", "server", "provider", "kafkatest", "tftest", "cmd",
+	"units", "problem", "topicconfig", "reservation", "quota", "retention", "access", "plan", "storagelimit",
+	"kafka", "tfvalue", "functions", "providerconfig", "server", "provider", "kafkatest", "tftest", "cmd",
 }
 
 // pure packages give the same answer every time: no Kafka, no Terraform, no clock, no I/O.

@@ -16,8 +16,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 )
 
-// Disks returns what the brokers' log dirs hold. They are read once per process, by one request to each broker, which
-// needs the right to describe the cluster.
+// Disks returns the contents of the brokers' log directories. They are read once per process, with one request to each
+// broker, which requires Describe on the cluster.
 func (c *Client) Disks(ctx context.Context) (quota.Disks, error) {
 	snapshot, err := c.Snapshot(ctx)
 	if err != nil {
@@ -34,7 +34,7 @@ func (c *Client) readDisks(ctx context.Context, snapshot *Snapshot) (quota.Disks
 	var failed *kadm.ShardErrors
 	if errors.As(err, &failed) {
 		if err = failed.Errs[0].Err; !failed.AllFailed {
-			err = nil // the others tell which broker is missing
+			err = nil // the other responses show which broker is missing
 		}
 	}
 	var answer *kerr.Error
@@ -45,55 +45,97 @@ func (c *Client) readDisks(ctx context.Context, snapshot *Snapshot) (quota.Disks
 		return quota.Disks{}, &UnsupportedError{Request: request}
 	case err != nil:
 		return quota.Disks{}, &UnreachableError{Request: request, Servers: c.config.Servers, Cause: err}
+	case c.isDenied(ctx, answers, snapshot):
+		return quota.Disks{}, newError(request, "", kerr.ClusterAuthorizationFailed.Code, nil, "the cluster")
 	}
 	return disksFrom(answers, snapshot), nil
 }
 
-// disksFrom adds up the log dirs. Left out are those that have failed, remote ones, and replicas that are being moved
-// from one to another.
-func disksFrom(answers kadm.DescribedAllLogDirs, snapshot *Snapshot) quota.Disks {
-	disks := quota.Disks{Brokers: map[int64]quota.Disk{}, Topics: map[string]quota.Stored{}}
-	type partition struct {
-		topic string
-		id    int32
+// isDenied recognizes how Kafka before 3.2 denies the request: no broker lists a directory, although it must have one
+// (KafkaApis.handleDescribeLogDirsRequest).
+func (c *Client) isDenied(ctx context.Context, responses kadm.DescribedAllLogDirs, snapshot *Snapshot) bool {
+	if len(responses.Sorted()) > 0 {
+		return false
 	}
-	largest, replicas := map[partition]int64{}, map[partition]int64{}
-	for _, dir := range answers.Sorted() {
-		if dir.Err != nil || strings.HasPrefix(dir.Dir, "remote://") {
+
+	capabilities, err := c.Capabilities(ctx)
+	return len(snapshot.Topics) > 0 || err == nil && capabilities.Version.Before(3, 2)
+}
+
+// disksFrom adds up the log directories, except remote ones.
+func disksFrom(responses kadm.DescribedAllLogDirs, snapshot *Snapshot) quota.Disks {
+	disks := quota.Disks{Brokers: map[int64]quota.Disk{}, Silent: unresponsiveBrokers(responses, snapshot)}
+	for _, described := range responses.Sorted() {
+		if strings.HasPrefix(described.Dir, "remote://") {
 			continue
 		}
-		if broker := disks.Brokers[int64(dir.Broker)]; dir.TotalBytes > 0 { // Kafka 3.3 and later
-			broker.TotalBytes += dir.TotalBytes
-			broker.UsedBytes += dir.TotalBytes - dir.UsableBytes
-			disks.Brokers[int64(dir.Broker)] = broker
+
+		dir := logDirFrom(described)
+		if described.Err != nil {
+			disks.Offline = append(disks.Offline, dir)
+			continue
 		}
-		dir.Topics.Each(func(p kadm.DescribedLogDirPartition) {
-			if at := (partition{p.Topic, p.Partition}); !p.IsFuture {
-				largest[at] = max(largest[at], p.Size)
-				replicas[at]++
-			}
-		})
+
+		disks.Dirs = append(disks.Dirs, dir)
+		if dir.TotalBytes > 0 {
+			broker := disks.Brokers[dir.Broker]
+			broker.TotalBytes += dir.TotalBytes
+			broker.UsedBytes += dir.UsedBytes
+			disks.Brokers[dir.Broker] = broker
+		}
 	}
-	for at, size := range largest {
-		topic := disks.Topics[at.topic]
+
+	disks.Topics = storedByTopic(disks.Dirs)
+	return disks
+}
+
+func logDirFrom(described kadm.DescribedLogDir) quota.LogDir {
+	dir := quota.LogDir{Broker: int64(described.Broker), Path: described.Dir, Replicas: map[quota.Partition]int64{}}
+	if described.TotalBytes > 0 { // Kafka 3.3 and later
+		dir.TotalBytes, dir.UsedBytes = described.TotalBytes, described.TotalBytes-described.UsableBytes
+	}
+
+	described.Topics.Each(func(p kadm.DescribedLogDirPartition) {
+		if !p.IsFuture { // the target of a move between directories
+			dir.Replicas[quota.Partition{Topic: p.Topic, ID: p.Partition}] = p.Size
+		}
+	})
+	return dir
+}
+
+func storedByTopic(dirs []quota.LogDir) map[string]quota.Stored {
+	largest, replicas := map[quota.Partition]int64{}, map[quota.Partition]int64{}
+	for _, dir := range dirs {
+		for partition, size := range dir.Replicas {
+			largest[partition] = max(largest[partition], size)
+			replicas[partition]++
+		}
+	}
+
+	topics := map[string]quota.Stored{}
+	for partition, size := range largest {
+		topic := topics[partition.Topic]
 		if topic.Partitions == nil {
 			topic.Partitions = map[int32]int64{}
 		}
-		topic.Partitions[at.id] = size
+		topic.Partitions[partition.ID] = size
 		topic.ReplicaBytes += size
-		topic.Replicas = max(topic.Replicas, replicas[at])
-		disks.Topics[at.topic] = topic
+		topic.Replicas = max(topic.Replicas, replicas[partition])
+		topics[partition.Topic] = topic
 	}
-	silent := map[int64]bool{}
+	return topics
+}
+
+func unresponsiveBrokers(responses kadm.DescribedAllLogDirs, snapshot *Snapshot) []int64 {
+	brokers := map[int64]bool{}
 	for _, topic := range snapshot.Topics {
 		for _, assignment := range topic.Assignments {
 			for _, broker := range assignment.Replicas {
-				if _, answered := answers[int32(broker)]; !answered {
-					silent[broker] = true
+				if _, responded := responses[int32(broker)]; !responded {
+					brokers[broker] = true
 				}
 			}
 		}
 	}
-	disks.Silent = slices.Sorted(maps.Keys(silent))
-	return disks
+	return slices.Sorted(maps.Keys(brokers))
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -92,8 +93,9 @@ func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
 	for name := range disks.Topics {
 		stored += holds(name)
 	}
-	cluster, limit := (&plan.Cluster{Topics: states}).Measure(disks, client.Offsets(ctx),
-		quota.Settings{CapacityBytes: stored, LimitPercent: 100, Accounting: quota.Measured})
+	cluster := &plan.Cluster{Topics: states}
+	settings := quota.Settings{CapacityBytes: stored, LimitPercent: 100, Accounting: quota.Measured}
+	offsets := client.Offsets(ctx)
 	for _, change := range []struct{ before, after, verdict string }{
 		{"day", "half", "passes"},
 		{"day", "three", "refused"},
@@ -107,16 +109,20 @@ func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
 		{"day", "local", "passes"},
 		{"local", "day", "refused"},
 	} {
-		state, amount := cluster.Largest(change.before, []plan.State{states[change.after]})
-		verdict := quota.NewLedger(limit, cluster.Live()).Book(quota.Change{Topic: change.before, Planned: amount})
+		// Only this topic has a rate, so that the growth of the others does not decide.
+		ledger := storagelimit.NewLedger(cluster, settings, &storagelimit.Measurements{
+			Disks: disks, Offsets: map[string][]quota.Offsets{change.before: offsets[change.before]},
+		})
+		ledger.Add(storagelimit.Change{Topic: change.before, States: []plan.State{states[change.after]}})
 		got, why := "passes", ""
-		for _, found := range cluster.CheckLimit(verdict, limit, quota.Error, state) {
+		for _, found := range storagelimit.NewChecker(ledger, quota.Error).Check(change.before) {
 			got, why = "refused", strings.SplitN(found.Detail, "\n", 2)[0]
 			if found.Severity == problem.Warning {
 				got = "warned"
 			}
 		}
-		expected, _ := amount.Bounded()
+		review := storagelimit.NewReview(ledger, nil)
+		expected := holds(change.before) + review.Peak.Int64() - review.Live.Int64()
 		t.Logf("| %s -> %s | %s | %s | %d | %d | %d |",
 			change.before, change.after, got, why, holds(change.before), expected, holds(change.after))
 		if got != change.verdict {
@@ -198,7 +204,7 @@ func TestRealOffsets_TellHowFastTopicsAreWritten(t *testing.T) {
 		cluster := plan.Cluster{Topics: map[string]plan.State{name: {
 			Partitions: 1, ReplicationFactor: 3, Settings: topic.settings.Over(topicconfig.KafkaDefaults()),
 		}}}
-		usage := cluster.Usage(name, disks.Topics[name], offsets[name])
+		usage := storagelimit.UsageOf(&cluster, name, disks.Topics[name], offsets[name])
 		recent := slices.DeleteFunc(slices.Clone(topic.ages), func(age time.Duration) bool { return age > week })
 		period := min(topic.ages[0], week)
 		near(name+": bytes per second", usage.BytesPerSecond, float64(len(recent)*recordBytes)/period.Seconds())

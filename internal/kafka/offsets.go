@@ -17,74 +17,122 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 )
 
-// Offsets returns the offsets of all partitions, by topic. They are read once per process, by a few requests to each
-// broker. A topic is left out where a partition does not tell all of them.
+// Offsets returns the offsets of all partitions, by topic. They are read once per process, with a few requests to each
+// broker. A topic is omitted if any of its offsets is missing.
 func (c *Client) Offsets(ctx context.Context) map[string][]quota.Offsets {
+	snapshot, err := c.Snapshot(ctx)
+	if err != nil {
+		return nil
+	}
+
 	offsets, _ := c.offsets.get(func() (map[string][]quota.Offsets, error) {
-		return c.readOffsets(ctx, quota.RecentMs, true), ctx.Err()
+		var local, tiered []string
+		for name, topic := range snapshot.Topics {
+			if topic.Effective().IsTiered() {
+				tiered = append(tiered, name)
+			} else {
+				local = append(local, name)
+			}
+		}
+
+		// A search by timestamp can fetch remote segments, which must not use up the time of the other topics.
+		offsets := c.readOffsets(ctx, quota.RecentMs, false, local)
+		maps.Copy(offsets, c.readOffsets(ctx, quota.RecentMs, true, tiered))
+		return offsets, ctx.Err()
 	})
 	return offsets
 }
 
-// OffsetsOf returns those of one topic, by partition: Recent is the first record that is younger than an age. Only a
-// tiered topic has records that are not on the brokers, so three requests to its leaders do for any other.
+// OffsetsOf returns the offsets of one topic, by partition. Recent is the first record that is younger than ageMs.
 func (c *Client) OffsetsOf(ctx context.Context, topic string, ageMs int64, tiered bool) []quota.Offsets {
-	return c.readOffsets(ctx, ageMs, tiered, topic)[topic]
+	return c.readOffsets(ctx, ageMs, tiered, []string{topic})[topic]
+}
+
+// offsetLists are the responses from which offsets are assembled. A failed request shows as missing partitions.
+type offsetLists struct {
+	nowMs                                     int64
+	start, localStart, remoteEnd, recent, end kadm.ListedOffsets
+	hasLocalStart, hasRemoteEnd               bool
 }
 
 func (c *Client) readOffsets(
-	ctx context.Context, ageMs int64, tiered bool, topics ...string,
+	ctx context.Context, ageMs int64, tiered bool, topics []string,
 ) map[string][]quota.Offsets {
-	first, cancel := c.within(ctx, c.config.RequestTimeout/3)
-	defer cancel()
-	admin, now := kadm.NewClient(c.kgo), time.Now().UnixMilli()
-	recent := func(ctx context.Context, topics ...string) (kadm.ListedOffsets, error) {
-		return admin.ListOffsetsAfterMilli(ctx, max(0, now-ageMs), topics...)
-	}
-	var locals, remotes, recents, ends kadm.ListedOffsets
-	lists := map[*kadm.ListedOffsets]func(context.Context, ...string) (kadm.ListedOffsets, error){
-		&recents: recent, &ends: admin.ListEndOffsets,
-	}
-	if tiered {
-		lists[&locals], lists[&remotes] = admin.ListLocalLogStartOffsets, admin.ListLatestRemoteOffsets
-	}
-	var all sync.WaitGroup
-	for into, list := range lists {
-		all.Go(func() { *into, _ = list(first, topics...) }) // what is missing says so
-	}
-	all.Wait()
-	// Last, or what Kafka deletes meanwhile would seem to be older than the age, and the rate too low.
-	last, cancel := c.within(ctx, c.config.RequestTimeout/3) // one silent leader uses up the time of the first
-	defer cancel()
-	starts, _ := admin.ListStartOffsets(last, topics...)
 	offsets := map[string][]quota.Offsets{}
-	for topic, partitions := range ends {
+	if len(topics) == 0 {
+		return offsets // kadm would list all topics
+	}
+
+	lists := c.listOffsets(ctx, ageMs, tiered, topics)
+	for topic, partitions := range lists.end {
 		for _, id := range slices.Sorted(maps.Keys(partitions)) {
-			complete := true
-			// Brokers before Kafka 3.5 know no local start, those before 3.9 no end of the remote tier.
-			read := func(from kadm.ListedOffsets, older int64) int64 {
-				listed, found := from.Lookup(topic, id)
-				if errors.Is(listed.Err, kerr.UnsupportedVersion) {
-					return older
-				}
-				complete = complete && found && listed.Err == nil
-				return listed.Offset
-			}
-			p := quota.Offsets{Start: read(starts, 0), End: read(ends, 0)}
-			p.Recent = min(read(recents, 0), p.End) // records may have come since
-			p.Start = min(p.Start, p.Recent)        // or gone
-			p.LocalStart, p.RemoteEnd = p.Start, p.Start
-			if tiered {
-				p.LocalStart = read(locals, p.Start)
-				p.RemoteEnd = max(read(remotes, 0), p.LocalStart)
-			}
-			p.RecentAgeMs = now - recents[topic][id].Timestamp
+			partition, complete := lists.partition(topic, id)
 			if !complete {
 				delete(offsets, topic)
 				break
 			}
-			offsets[topic] = append(offsets[topic], p)
+			offsets[topic] = append(offsets[topic], partition)
 		}
 	}
 	return offsets
+}
+
+func (c *Client) listOffsets(ctx context.Context, ageMs int64, tiered bool, topics []string) offsetLists {
+	lists := offsetLists{nowMs: time.Now().UnixMilli(), hasLocalStart: tiered}
+	if tiered {
+		// Kafka before 3.9 (KIP-1005) takes the request for a search by timestamp, which fetches remote segments.
+		capabilities, err := c.Capabilities(ctx)
+		lists.hasRemoteEnd = err == nil && capabilities.Version.AtLeast(3, 9)
+	}
+
+	admin := kadm.NewClient(c.kgo)
+	first, cancel := c.within(ctx, c.config.RequestTimeout/3)
+	defer cancel()
+
+	var requests sync.WaitGroup
+	requests.Go(func() { lists.recent, _ = admin.ListOffsetsAfterMilli(first, max(0, lists.nowMs-ageMs), topics...) })
+	requests.Go(func() { lists.end, _ = admin.ListEndOffsets(first, topics...) })
+	if lists.hasLocalStart {
+		requests.Go(func() { lists.localStart, _ = admin.ListLocalLogStartOffsets(first, topics...) })
+	}
+	if lists.hasRemoteEnd {
+		requests.Go(func() { lists.remoteEnd, _ = admin.ListLatestRemoteOffsets(first, topics...) })
+	}
+	requests.Wait()
+
+	// Start offsets come last, or records that Kafka deletes meanwhile would look old and lower the rate. They get a new
+	// deadline, because one unresponsive leader uses up the first.
+	last, cancel := c.within(ctx, c.config.RequestTimeout/3)
+	defer cancel()
+	lists.start, _ = admin.ListStartOffsets(last, topics...)
+	return lists
+}
+
+func (l offsetLists) partition(topic string, id int32) (p quota.Offsets, complete bool) {
+	complete = true
+	read := func(from kadm.ListedOffsets) int64 {
+		listed, found := from.Lookup(topic, id)
+		if errors.Is(listed.Err, kerr.UnsupportedVersion) {
+			return 0
+		}
+		complete = complete && found && listed.Err == nil
+		return listed.Offset
+	}
+
+	// Records can be appended or deleted between the requests.
+	p.End = read(l.end)
+	p.Recent = min(read(l.recent), p.End)
+	p.Start = min(read(l.start), p.Recent)
+	p.RecentAgeMs = l.nowMs - l.recent[topic][id].Timestamp
+
+	// Brokers that do not know these offsets search by timestamp instead, and return -1 for an empty partition.
+	p.LocalStart = p.Start
+	if l.hasLocalStart {
+		p.LocalStart = min(max(read(l.localStart), p.Start), p.End)
+	}
+	p.RemoteEnd = p.LocalStart
+	if l.hasRemoteEnd {
+		p.RemoteEnd = max(read(l.remoteEnd), p.LocalStart)
+	}
+	return p, complete
 }

@@ -141,7 +141,7 @@ func (v volume) none() bool { return v.records == 0 || v.bytes != nil && v.bytes
 func (v volume) held() string {
 	switch {
 	case v.bytes != nil:
-		return "holds " + readable(roundUp(v.bytes))
+		return "holds " + v.readable()
 	case v.records > 0:
 		return "holds " + units.Count(v.records, "record")
 	}
@@ -151,7 +151,7 @@ func (v volume) held() string {
 func (v volume) deleted() string {
 	switch {
 	case v.bytes != nil:
-		return "deletes up to " + readable(roundUp(v.bytes)) + " of it"
+		return "deletes up to " + v.readable() + " of it"
 	case v.records > 0:
 		return "deletes up to " + units.Count(v.records, "record")
 	}
@@ -184,7 +184,7 @@ func (l Loss) measure(stored quota.Stored, offsets []quota.Offsets) (holds, lost
 	for id := range int32(max(l.live.Partitions, 1)) {
 		var size *big.Rat
 		if bytes, known := stored.Partitions[id]; known {
-			size = rat(bytes)
+			size = big.NewRat(bytes, 1)
 		}
 		var at *quota.Offsets
 		if int(id) < len(offsets) {
@@ -214,8 +214,8 @@ func (l Loss) partition(size, record *big.Rat, at *quota.Offsets) (holds, lost v
 		if size != nil && local == 0 {
 			size, local = record, 1
 		}
-		holds = volume{product(size, big.NewRat(all, max(local, 1))), all}
-		lost.bytes = product(holds.bytes, big.NewRat(gone, max(all, 1)))
+		holds = volume{scale(size, big.NewRat(all, max(local, 1))), all}
+		lost.bytes = scale(holds.bytes, big.NewRat(gone, max(all, 1)))
 		if !sized || gone == all {
 			lost.records = gone
 		}
@@ -225,7 +225,7 @@ func (l Loss) partition(size, record *big.Rat, at *quota.Offsets) (holds, lost v
 		lost.bytes = new(big.Rat)
 	}
 	if sized && lost.bytes != nil {
-		if over := new(big.Rat).Sub(holds.bytes, rat(most)); over.Cmp(lost.bytes) > 0 {
+		if over := new(big.Rat).Sub(holds.bytes, big.NewRat(most, 1)); over.Cmp(lost.bytes) > 0 {
 			lost.bytes = over
 		}
 	}
@@ -253,4 +253,18 @@ func (l Loss) settings() (at, causes, cure string) {
 			"limits and set \"remote.log.copy.disable\" = \"true\"."
 	}
 	return at, strings.Join(with, " and "), cure
+}
+
+// readable formats the bytes, rounded up.
+func (v volume) readable() string {
+	up := new(big.Int).Sub(v.bytes.Denom(), big.NewInt(1))
+	return units.Readable(up.Quo(up.Add(up, v.bytes.Num()), v.bytes.Denom()))
+}
+
+// scale multiplies a size that may be unknown.
+func scale(size, factor *big.Rat) *big.Rat {
+	if size == nil {
+		return nil
+	}
+	return new(big.Rat).Mul(size, factor)
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -32,14 +33,14 @@ type Cluster struct {
 	NewTopic State
 	// Brokers is how many there are.
 	Brokers int64
+	// BrokerIDs are the brokers that are online.
+	BrokerIDs []int64
 	// Declared are the topic settings that the cluster knows; empty where it does not list them.
 	Declared map[string]topicconfig.Type
 	// Tiering is what the rules of tiered storage depend on, beside the platform.
 	Tiering topicconfig.Tiering
 	// TopicPrefix is what the names of the topics begin with that the storage limit counts; empty: all do.
 	TopicPrefix string
-
-	measured *measured // nil: reserved accounting
 }
 
 // State is a topic as it is, or as it would be.
@@ -50,8 +51,14 @@ type State struct {
 	Internal      bool
 	// MostReplicas is how many replicas a partition has at most; 0 where all have as many.
 	MostReplicas int64
-	// BytesPerSecond is what will be written to a planned topic; 0 is not known.
-	BytesPerSecond int64
+	// Assignments are the brokers of each existing partition.
+	Assignments [][]int64
+}
+
+// Compacts reports whether the topic is compacted, so that its offsets have gaps.
+func (s State) Compacts() bool {
+	policy, err := s.Settings.Policy()
+	return err != nil || policy.Compact
 }
 
 // Topic is a topic as a configuration asks for it, or as Terraform's state holds it.
@@ -151,7 +158,6 @@ func (c *Cluster) Result(change Change) State {
 		state = live
 	}
 	state.Partitions, state.ReplicationFactor = change.After.Partitions, change.After.ReplicationFactor
-	state.BytesPerSecond = change.After.BytesPerSecond
 	return c.With(state, change.Settings)
 }
 
@@ -187,6 +193,20 @@ func (c *Cluster) Reserve(topic State) (reservation.Reservation, error) {
 	return reserved, nil
 }
 
+// FitRetention returns the setting that limits a topic's size on the brokers, and its largest value that fits and that
+// the platform accepts. For a tiered topic that is the local limit, because a lower total deletes remote data.
+func (c *Cluster) FitRetention(topic State, fits func(key string, bytes int64) bool) (string, int64, bool) {
+	if rules, err := retention.ReadRules(topic.Settings); err == nil && rules.Tiered && c.Platform.Tiers() {
+		topic.Settings = topicconfig.Settings{topicconfig.LocalRetentionBytes: "0"}.Over(topic.Settings)
+	}
+
+	key, bytes, ok := reservation.FitRetention(c.Platform, topic.counted(), fits)
+	if rules, _ := service(c.Platform); ok && rules != nil {
+		bytes, ok = rules.Fit(key, bytes)
+	}
+	return key, bytes, ok
+}
+
 // counted is what the reserved-size rule looks at.
 func (s State) counted() reservation.Topic {
 	// Metadata shows no replicas for a partition without a leader; it has one at least.
@@ -195,21 +215,6 @@ func (s State) counted() reservation.Topic {
 		ReplicationFactor: max(s.ReplicationFactor, 1),
 		Settings:          s.Settings,
 	}
-}
-
-// Largest is the state of a topic that counts most, with what it counts.
-func (c *Cluster) Largest(name string, states []State) (largest State, most reservation.Amount) {
-	for i, state := range states {
-		reserved, err := c.Reserve(state)
-		amount := reserved.Amount()
-		if c.measured != nil {
-			amount, err = c.expected(name, state), nil
-		}
-		if err == nil && (i == 0 || amount != most && reservation.Max(amount, most) == amount) {
-			largest, most = state, amount
-		}
-	}
-	return largest, most
 }
 
 // Step is one write of an update: settings, partitions or replicas.

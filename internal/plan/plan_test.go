@@ -14,7 +14,6 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
@@ -47,20 +46,6 @@ func asked(name string, partitions, replicas int64, settings topicconfig.Setting
 		ReplicationFactor: replicas,
 		Settings:          settings,
 		Unknown:           map[string]bool{},
-	}
-}
-
-// While a partition is reassigned it has old and new replicas together, and all of them take space.
-func TestLive_CountsTheReplicasThatAreThere(t *testing.T) {
-	t.Parallel()
-	c := cluster(map[string]topicconfig.Settings{"t": {"retention.bytes": "0"}})
-	before := c.Live()["t"]
-	moving := c.Topics["t"]
-	moving.MostReplicas = 4
-	c.Topics["t"] = moving
-	one, _ := before.Bounded()
-	if both, _ := c.Live()["t"].Bounded(); one == 0 || both != 2*one {
-		t.Errorf("%d bytes with 2 replicas, %d with 4", one, both)
 	}
 }
 
@@ -163,158 +148,6 @@ func TestSteps_NeverReserveMoreThanBeforeOrAfter(t *testing.T) {
 			t.Fatalf("the steps do not lead to the plan:\n%s", diff)
 		}
 	})
-}
-
-// Whichever of a topic's two resources is planned first, the same is booked: the most that the topic can be on the way.
-func TestStates_BookTheSameInEitherOrder(t *testing.T) {
-	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
-		size := func(name string) string { return fmt.Sprint(rapid.Int64Range(0, 20).Draw(t, name) * gib) }
-		c := cluster(map[string]topicconfig.Settings{"t": {"retention.bytes": size("live")}})
-		held := asked("t", 3, 2, c.Topics["t"].Own)
-		partitions := 3 + rapid.Int64Range(0, 2).Draw(t, "partitions")
-		change := c.Diff(&held, asked("t", partitions, 2, topicconfig.Settings{"retention.bytes": size("topic")}))
-		tiers := c.DiffTiers(plan.State{}, topicconfig.Settings{"remote.storage.enable": "false"},
-			topicconfig.Settings{"remote.storage.enable": "true", "local.retention.bytes": size("local")}, nil, false)
-		book := func(ledger *quota.Ledger, states []plan.State) quota.Verdict {
-			_, amount := c.Largest("t", states)
-			return ledger.Book(quota.Change{Topic: "t", Planned: amount})
-		}
-		limits := quota.Settings{CapacityBytes: 1, LimitPercent: 100}.Limit()
-
-		topicFirst := quota.NewLedger(limits, c.Live())
-		withTopic, _ := c.States("t", &change, nil)
-		book(topicFirst, withTopic)
-		_, withTiers := c.States("t", &change, &tiers)
-		first := book(topicFirst, withTiers)
-
-		tiersFirst := quota.NewLedger(limits, c.Live())
-		_, withTiers = c.States("t", nil, &tiers)
-		book(tiersFirst, withTiers)
-		withTopic, _ = c.States("t", &change, &tiers)
-		second := book(tiersFirst, withTopic)
-
-		if first.Peak.Cmp(second.Peak) != 0 {
-			t.Fatalf("topic first %s, tiers first %s", first.Peak, second.Peak)
-		}
-	})
-}
-
-// What a refusal offers fits, and one more does not.
-func TestCheckLimit_OffersExactlyWhatFits(t *testing.T) {
-	t.Parallel()
-	c := cluster(map[string]topicconfig.Settings{"old": {"retention.bytes": "1073741824"}})
-	limits := quota.Settings{CapacityBytes: 100 * gib, LimitPercent: 90}.Limit()
-	refused := func(partitions int64, retention string) (string, bool) {
-		change := c.Diff(nil, asked("new", partitions, 2, topicconfig.Settings{"retention.bytes": retention}))
-		state := c.Result(change)
-		reserved, err := c.Reserve(state)
-		if err != nil {
-			t.Fatal(err)
-		}
-		verdict := quota.NewLedger(limits, c.Live()).
-			Book(quota.Change{Topic: "new", Planned: reserved.Amount(), Gains: true})
-		problems := c.CheckLimit(verdict, limits, quota.Error, state)
-		if len(problems) == 0 {
-			return "", false
-		}
-		return problems[0].Detail, true
-	}
-	text, _ := refused(20, "10737418240")
-	var partitions int64
-	var bytes int64
-	offer := text[strings.Index(text, "What would fit:"):]
-	const form = `What would fit: partitions = %d, or "retention.bytes" = "%d"`
-	if _, err := fmt.Sscanf(offer, form, &partitions, &bytes); err != nil {
-		t.Fatalf("%v in:\n%s", err, text)
-	}
-	for more, want := range map[int64]bool{0: false, 1: true} {
-		if _, got := refused(partitions+more, "10737418240"); got != want {
-			t.Errorf("%d partitions: refused %v", partitions+more, got)
-		}
-		if _, got := refused(20, fmt.Sprint(bytes+more)); got != want {
-			t.Errorf("%d bytes: refused %v", bytes+more, got)
-		}
-	}
-}
-
-// Nobody should lose records by doing what a message says: a live topic is not offered less than it has.
-func TestCheckLimit_OffersNoLoss(t *testing.T) {
-	t.Parallel()
-	c := cluster(map[string]topicconfig.Settings{
-		"sized": {"retention.bytes": "10737418240"}, "timed": {}, "other": {"retention.bytes": "10737418240"},
-	})
-	reserved := quota.Settings{CapacityBytes: 110 * gib, LimitPercent: 100}.Limit()
-	roomy := quota.Settings{CapacityBytes: 200 * gib, LimitPercent: 100}.Limit()
-	daily := slices.Repeat([]quota.Offsets{{RecentAgeMs: 86_400_000, End: 9}}, 3)
-	measured, disks := c.Measure(quota.Disks{
-		Brokers: map[int64]quota.Disk{1: {TotalBytes: 200 * gib, UsedBytes: 168 * gib}},
-		Topics:  map[string]quota.Stored{"sized": {ReplicaBytes: 30 * gib}, "timed": {ReplicaBytes: 30 * gib}},
-	}, map[string][]quota.Offsets{"sized": daily, "timed": daily},
-		quota.Settings{LimitPercent: 85, Enforcement: quota.Error, Accounting: quota.Measured})
-	for _, tt := range []struct {
-		on     *plan.Cluster
-		limits quota.Limit
-		topic  string
-		set    topicconfig.Settings
-		says   string
-	}{
-		{c, reserved, "sized", topicconfig.Settings{"retention.bytes": "21474836480"}, "Make room first"},
-		{measured, disks, "sized", topicconfig.Settings{"retention.bytes": "21474836480"}, "add storage"},
-		{measured, disks, "timed", topicconfig.Settings{"retention.ms": "6048000000"}, "add storage"},
-		{c, roomy, "timed", topicconfig.Settings{"retention.bytes": "-1"}, "deletes what a partition has beyond"},
-	} {
-		before := asked(tt.topic, 3, 2, c.Topics[tt.topic].Own)
-		change := c.Diff(&before, asked(tt.topic, 3, 2, tt.set))
-		state, amount := tt.on.Largest(tt.topic, []plan.State{c.Result(change)})
-		verdict := quota.NewLedger(tt.limits, tt.on.Live()).
-			Book(quota.Change{Topic: tt.topic, Planned: amount, Gains: true})
-		problems := tt.on.CheckLimit(verdict, tt.limits, quota.Error, state)
-		if len(problems) != 1 || !strings.Contains(problems[0].Detail, tt.says) {
-			t.Errorf("%s: want %q in %+v", tt.topic, tt.says, problems)
-		}
-	}
-}
-
-// One cause has one long message; later ones are short and name it. A tiered topic gets a limit for its local tier,
-// which loses no data.
-func TestCheckLimit_OneLongMessage(t *testing.T) {
-	t.Parallel()
-	c := cluster(map[string]topicconfig.Settings{"old": {"retention.bytes": "1073741824"}, "free": {}})
-	limits := quota.Settings{CapacityBytes: 100 * gib, LimitPercent: 90}.Limit()
-	ledger := quota.NewLedger(limits, c.Live())
-	refusal := func(name string, settings topicconfig.Settings) string {
-		change := c.Diff(nil, asked(name, 3, 2, settings))
-		state := c.Result(change)
-		reserved, err := c.Reserve(state)
-		if err != nil {
-			t.Fatal(err)
-		}
-		verdict := ledger.Book(quota.Change{Topic: name, Planned: reserved.Amount(), Gains: true})
-		return c.CheckLimit(verdict, limits, quota.Error, state)[0].Detail
-	}
-	tiered := topicconfig.Settings{"remote.storage.enable": "true"}
-	if text := refusal("endless", tiered); !strings.Contains(text, `"local.retention.bytes" = "`) {
-		t.Errorf("without a size limit: %s", text)
-	}
-	tiered = topicconfig.Settings{"remote.storage.enable": "true", "retention.bytes": fmt.Sprint(100 * gib)}
-	if text := refusal("first", tiered); strings.Count(text, "\n") >= 12 ||
-		!strings.Contains(text, `"local.retention.bytes" = "`) {
-		t.Errorf("the first one:\n%s", text)
-	}
-	for i := range 19 {
-		if text := refusal(fmt.Sprint(i), tiered); strings.Count(text, "\n") > 1 || !strings.Contains(text, `"first"`) {
-			t.Errorf("a later one:\n%s", text)
-		}
-	}
-	// Terraform shows one warning of a title: the one with the numbers
-	for name, want := range map[string]int{"first": 1, "later": 0} {
-		verdict := ledger.Book(quota.Change{Topic: name, Planned: reservation.Bytes(100 * gib), Gains: true})
-		problems := c.CheckLimit(verdict, limits, quota.Warn, plan.State{})
-		if len(problems) != want || want > 0 && strings.Contains(problems[0].Detail, "To apply anyway") {
-			t.Errorf("%s: %+v", name, problems)
-		}
-	}
 }
 
 // Kafka also places replicas of new topics on brokers that are restarting, which metadata does not list.

@@ -38,6 +38,9 @@ func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capa
 	if settings.PlanValidation != providerconfig.ValidateOffline {
 		c.Declared = snapshot.Declared
 	}
+	for _, broker := range snapshot.Brokers {
+		c.BrokerIDs = append(c.BrokerIDs, broker.ID)
+	}
 	for name, topic := range snapshot.Topics {
 		c.Topics[name] = stateOf(topic, defaults)
 	}
@@ -46,15 +49,25 @@ func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capa
 
 // stateOf is a live topic as plans take it.
 func stateOf(topic kafka.Topic, defaults topicconfig.Settings) plan.State {
+	assignments := make([][]int64, len(topic.Assignments))
+	for i, assignment := range topic.Assignments {
+		assignments[i] = assignment.Replicas
+	}
+
 	return plan.State{
-		Partitions: topic.Partitions, ReplicationFactor: topic.ReplicationFactor, Internal: topic.Internal,
+		Assignments: assignments,
+		Partitions:  topic.Partitions, ReplicationFactor: topic.ReplicationFactor, Internal: topic.Internal,
 		MostReplicas: topic.MostReplicas, Settings: topic.Effective().Over(defaults), Own: topic.Overrides(),
 	}
 }
 
-// reserved is what a live topic reserves; one that cannot be counted is unbounded.
+// reserved returns the reservation of an existing topic.
 func (c *cluster) reserved(topic kafka.Topic) reservation.Reservation {
-	state := stateOf(topic, c.NewTopic.Settings)
+	return c.reservationOf(stateOf(topic, c.NewTopic.Settings))
+}
+
+// reservationOf treats a topic whose settings cannot be parsed as unbounded.
+func (c *cluster) reservationOf(state plan.State) reservation.Reservation {
 	reserved, err := c.Reserve(state)
 	if err != nil {
 		return reservation.Reservation{

@@ -12,7 +12,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -124,7 +124,7 @@ func (d *clusterDataSource) Read(ctx context.Context, req datasource.ReadRequest
 		model.Brokers = append(model.Brokers, b)
 	}
 	model.Defaults = settingsMap(c.defaults())
-	model.CapacityBytes, model.LimitBytes = capacityAndLimit(settings.Quota.Limit())
+	model.CapacityBytes, model.LimitBytes = capacityAndLimit(storagelimit.ConfiguredLimit(settings.Quota))
 	model.Enforcement = types.StringValue(string(settings.Quota.Enforcement))
 	model.EnforcementSource = types.StringValue(settings.EnforcementSource)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
@@ -143,7 +143,7 @@ func (c *cluster) defaults() topicconfig.Settings {
 }
 
 // capacityAndLimit are null without a capacity.
-func capacityAndLimit(of quota.Limit) (capacity, limit types.Int64) {
+func capacityAndLimit(of storagelimit.Limit) (capacity, limit types.Int64) {
 	if !of.Exists() {
 		return types.Int64Null(), types.Int64Null()
 	}

@@ -11,11 +11,12 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/datasource"
 	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
+	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
@@ -56,7 +57,7 @@ type usageModel struct {
 	SettlesAtBytes           types.Int64 `tfsdk:"settles_at_bytes"`
 }
 
-func newUsageModel(usage plan.Usage) usageModel {
+func newUsageModel(usage storagelimit.Usage) usageModel {
 	return usageModel{
 		DiskBytes:                types.Int64PointerValue(usage.DiskBytes),
 		RemoteBytes:              types.Int64PointerValue(usage.RemoteBytes),
@@ -132,6 +133,8 @@ func (d *diskUsageDataSource) Read(ctx context.Context, req datasource.ReadReque
 			cmp.Or(d.session.settings.MissingPermission(err), connectionProblem(err, d.session.settings).Detail))
 		return
 	}
+	resp.Diagnostics.Append(diagnostics(storagelimit.CheckOffline(disks), path.Root)...)
+
 	model.Brokers = brokerDisks(disks, c.snapshot.Brokers)
 	model.Topics = []topicDiskModel{}
 	for name := range disks.Topics {
@@ -159,7 +162,7 @@ func brokerDisks(disks quota.Disks, brokers []kafka.Broker) []brokerDiskModel {
 		model := brokerDiskModel{ID: id}
 		if disk, told := disks.Brokers[id]; told {
 			model.CapacityBytes, model.UsedBytes = types.Int64Value(disk.TotalBytes), types.Int64Value(disk.UsedBytes)
-			model.UsedPercent = tfvalue.Decimal(quota.Percent(big.NewInt(disk.UsedBytes), disk.TotalBytes, 2))
+			model.UsedPercent = tfvalue.Decimal(storagelimit.Percent(big.NewInt(disk.UsedBytes), disk.TotalBytes, 2))
 		}
 		models = append(models, model)
 	}

@@ -11,20 +11,17 @@ import (
 	"maps"
 	"math/big"
 	"slices"
-	"strings"
 
-	"github.com/hashicorp/terraform-plugin-framework-validators/int64validator"
 	"github.com/hashicorp/terraform-plugin-framework/datasource"
-	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/path"
-	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
@@ -38,169 +35,16 @@ func newReservedStorageDataSource() datasource.DataSource {
 	return &reservedStorageDataSource{dataSource{name: "reserved_storage"}}
 }
 
-// reservedStorageModel is the data source as Terraform has it.
-type reservedStorageModel struct {
-	PlannedTopics    map[string]*plannedTopicModel `tfsdk:"planned_topics"`
-	ReleasedTopics   []string                      `tfsdk:"released_topics"`
-	Enforce          types.Bool                    `tfsdk:"enforce"`
-	IncludeTopics    types.Bool                    `tfsdk:"include_topics"`
-	WaitFor          types.Dynamic                 `tfsdk:"wait_for"`
-	LiveBytes        types.Number                  `tfsdk:"live_bytes"`
-	FinalBytes       types.Number                  `tfsdk:"final_bytes"`
-	PeakBytes        types.Number                  `tfsdk:"peak_bytes"`
-	LimitBytes       types.Int64                   `tfsdk:"limit_bytes"`
-	CapacityBytes    types.Int64                   `tfsdk:"capacity_bytes"`
-	AvailableBytes   types.Number                  `tfsdk:"available_bytes"`
-	ReservedPercent  types.Number                  `tfsdk:"reserved_percent"`
-	LimitExceeded    types.Bool                    `tfsdk:"limit_exceeded"`
-	UnboundedTopics  []types.String                `tfsdk:"unbounded_topics"`
-	UnreadableTopics []types.String                `tfsdk:"unreadable_topics"`
-	RemoteBytes      types.Number                  `tfsdk:"remote_bytes"`
-	Topics           map[string]reservedTopicModel `tfsdk:"topics"`
-	Summary          types.String                  `tfsdk:"summary"`
-	Report           types.String                  `tfsdk:"report"`
-}
-
-// plannedTopicModel is a topic as a configuration plans it.
-type plannedTopicModel struct {
-	Partitions        types.Int64 `tfsdk:"partitions"`
-	ReplicationFactor types.Int64 `tfsdk:"replication_factor"`
-	Config            types.Map   `tfsdk:"config"`
-	Throughput        types.Int64 `tfsdk:"throughput_bytes_per_second"`
-}
-
-// reservedTopicModel is what one topic reserves.
-type reservedTopicModel struct {
-	Partitions          types.Int64 `tfsdk:"partitions"`
-	ReplicationFactor   types.Int64 `tfsdk:"replication_factor"`
-	ReservedBytes       types.Int64 `tfsdk:"reserved_bytes"`
-	RemoteReservedBytes types.Int64 `tfsdk:"remote_reserved_bytes"`
-}
-
-// Schema describes the data source.
-func (d *reservedStorageDataSource) Schema(
-	_ context.Context,
-	_ datasource.SchemaRequest,
-	resp *datasource.SchemaResponse,
-) {
-	number := func(description string) schema.NumberAttribute {
-		return schema.NumberAttribute{Computed: true, MarkdownDescription: description}
-	}
-	text := func(description string) schema.StringAttribute {
-		return schema.StringAttribute{Computed: true, MarkdownDescription: description}
-	}
-	names := func(description string) schema.ListAttribute {
-		return schema.ListAttribute{Computed: true, ElementType: types.StringType, MarkdownDescription: description}
-	}
-	resp.Schema = schema.Schema{
-		MarkdownDescription: "What the topics of the cluster reserve now, and what they would reserve with planned " +
-			"topics. Give it the same `local` as the topics.",
-		Attributes: map[string]schema.Attribute{
-			"planned_topics": schema.MapNestedAttribute{
-				MarkdownDescription: "Planned topics by name, computed as `kafkastorage_topic` does. Other " +
-					"attributes of the objects are ignored.",
-				Optional: true,
-				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
-					"partitions": schema.Int64Attribute{
-						MarkdownDescription: "Number of partitions. Default: what the topic has, or the cluster's " +
-							"default.",
-						CustomType: tfvalue.WholeNumber{}, Optional: true,
-						Validators: []validator.Int64{int64validator.AtLeast(1)},
-					},
-					"replication_factor": schema.Int64Attribute{
-						MarkdownDescription: "Number of replicas. Default, or `-1`: what the topic has, or the " +
-							"cluster's default.",
-						CustomType: tfvalue.WholeNumber{}, Optional: true,
-						Validators: []validator.Int64{
-							int64validator.AtLeast(tfvalue.ClusterDefault), int64validator.NoneOf(0),
-						},
-					},
-					"config": schema.MapAttribute{
-						MarkdownDescription: "The topic's own settings, under Kafka's names.",
-						Optional:            true, ElementType: types.StringType,
-					},
-					"throughput_bytes_per_second": schema.Int64Attribute{
-						MarkdownDescription: "How much is written to the topic. Only `measured` accounting uses it.",
-						CustomType:          tfvalue.WholeNumber{}, Optional: true,
-						Validators: []validator.Int64{int64validator.AtLeast(1)},
-					},
-				}},
-			},
-			"released_topics": schema.SetAttribute{
-				MarkdownDescription: "Names of topics that will be deleted. They leave `final_bytes`, but not " +
-					"`peak_bytes`, because Terraform may delete them last.",
-				Optional: true, ElementType: types.StringType,
-			},
-			"enforce": schema.BoolAttribute{
-				MarkdownDescription: "Whether to fail when the planned topics grow and exceed the limit. Only the " +
-					"environment variable `KAFKASTORAGE_ENFORCEMENT` overrides it. Default: `false`.",
-				Optional: true,
-			},
-			"include_topics": schema.BoolAttribute{
-				MarkdownDescription: "Whether `topics` lists every topic. Default: `false`, the planned topics and " +
-					"the ten largest.",
-				Optional: true,
-			},
-			"wait_for":   waitForAttribute(),
-			"live_bytes": number("What all topics reserve now, in bytes. Topics without a size limit are left out."),
-			"final_bytes": number("What all topics reserve once the planned topics are applied and the released ones " +
-				"are deleted."),
-			"peak_bytes": number("The most that all topics can reserve during the apply, in whatever " +
-				"order Terraform changes them. This is what the limit is compared with."),
-			"limit_bytes":     schema.Int64Attribute{Computed: true, MarkdownDescription: limitDescription},
-			"capacity_bytes":  schema.Int64Attribute{Computed: true, MarkdownDescription: capacityDescription},
-			"available_bytes": number("`limit_bytes` − `peak_bytes`; may be negative. Null without a capacity."),
-			"reserved_percent": number("`live_bytes` in percent of the capacity, cut to two decimals. Null without " +
-				"a capacity."),
-			"limit_exceeded": schema.BoolAttribute{
-				Computed:            true,
-				MarkdownDescription: "Whether `peak_bytes` is over `limit_bytes`.",
-			},
-			"unbounded_topics":  names("Topics without a size limit, live or planned."),
-			"unreadable_topics": names("Topics whose settings cannot be read. The totals leave them out."),
-			"remote_bytes": number("What the remote tiers can hold after the apply. It does not count towards " +
-				"the limit."),
-			"summary": text("The totals on one line, such as `238.8 GiB reserved, 244.9 GiB after this plan, limit " +
-				"255.0 GiB, 10.1 GiB left`."),
-			"report": text("The totals in Markdown for a pull request, with the limit and the topics that grow most."),
-			"topics": schema.MapNestedAttribute{
-				Computed:            true,
-				MarkdownDescription: "Topics by name: planned ones as planned, the others as they are.",
-				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
-					"partitions": schema.Int64Attribute{
-						Computed:            true,
-						MarkdownDescription: partitionsDescription,
-					},
-					"replication_factor": schema.Int64Attribute{
-						Computed:            true,
-						MarkdownDescription: replicasDescription,
-					},
-					"reserved_bytes": schema.Int64Attribute{
-						Computed:            true,
-						MarkdownDescription: chargedDescription,
-					},
-					"remote_reserved_bytes": schema.Int64Attribute{
-						Computed: true,
-						MarkdownDescription: "What its remote tier can hold; 0 without tiered storage, null when " +
-							"nothing limits it.",
-					},
-				}},
-			},
-		},
-	}
-}
-
-// Read computes the totals over the process's first reading.
+// Read books the planned topics in a ledger of their own, exactly as the topic resource does.
 func (d *reservedStorageDataSource) Read(
-	ctx context.Context,
-	req datasource.ReadRequest,
-	resp *datasource.ReadResponse,
+	ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse,
 ) {
 	var model reservedStorageModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &model)...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	c, diags := d.session.openForReading(ctx)
 	resp.Diagnostics.Append(diags...)
 	if d.session.settings.LimitUnknown {
@@ -209,208 +53,192 @@ func (d *reservedStorageDataSource) Read(
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	opened, problems := d.session.limiter.openAccounts(ctx, c)
-	if opened == nil { // the disks tell nothing, so there is no limit
-		opened = &accounts{Cluster: &c.Cluster}
-	}
-	totals, diags := newTotals(c, *opened, model)
+
+	changes, diags := model.changes(c)
 	resp.Diagnostics.Append(diags...)
-	enforcement := d.session.limiter.enforcementOf(model.Enforce.ValueBool())
-	if opened.limit.Accounting != quota.Measured {
-		view := quota.Warn // where nothing can be refused, totals that are too low are worth a warning
-		if enforcement != quota.Off && opened.limit.Exists() && len(totals.Growing()) > 0 {
-			view = enforcement
-		}
-		problems = append(problems, d.session.limiter.checkView(ctx, c, view)...)
-	}
-	if !hasError(problems) {
-		problems = append(problems, totals.check(enforcement)...)
-	}
-	resp.Diagnostics.Append(
-		d.session.reporter.report(problems, func(string) path.Path { return path.Root("planned_topics") })...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	totals.fill(&model)
-	model.UnreadableTopics = tfvalue.Strings(slices.DeleteFunc(
-		c.snapshot.UnreadableNames(), func(name string) bool { return !c.Counts(name) }))
+
+	ledger := d.session.limiter.newLedger(ctx, c)
+	for _, change := range changes {
+		ledger.Add(storagelimit.ChangeOf(&c.Cluster, change, nil))
+	}
+
+	atPlannedTopics := func(string) path.Path { return path.Root("planned_topics") }
+	resp.Diagnostics.Append(d.session.reporter.report(d.check(ctx, c, ledger, model), atPlannedTopics)...)
+	if resp.Diagnostics.HasError() {
+		return
+	}
+
+	model.setTotals(storagelimit.NewReview(ledger, model.ReleasedTopics))
+	model.setTopics(c, changes)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
 
-// totals are the sums of all topics, with planned ones laid over those that exist.
-type totals struct {
-	plan.Review
-	cluster *cluster
-	topics  map[string]plan.State              // as they will be
-	sizes   map[string]reservation.Reservation // of them
-	planned map[string]*plannedTopicModel
-	unknown []problem.Problem // growth that cannot be judged
+// enforcement ignores the provider block, because enforce takes its place. The environment still overrides it.
+func (d *reservedStorageDataSource) enforcement(enforce bool) quota.Enforcement {
+	switch {
+	case !enforce:
+		return quota.Off
+	case d.session.settings.EnforcementSource == providerconfig.FromEnvironment:
+		return d.session.settings.Quota.Enforcement
+	}
+	return quota.Error
 }
 
-// newTotals computes the planned topics as the topic resource does, and books them in a ledger of their own.
-func newTotals(c *cluster, own accounts, model reservedStorageModel) (*totals, diag.Diagnostics) {
-	live := own.Live()
-	own.ledger = quota.NewLedger(own.limit, live)
-	t := &totals{
-		Review: plan.Review{
-			Limit: own.limit, Final: maps.Clone(live), Verdicts: []quota.Verdict{own.ledger.Book(quota.Change{})},
-		},
-		cluster: c,
-		planned: model.PlannedTopics,
-		topics:  map[string]plan.State{},
-		sizes:   map[string]reservation.Reservation{},
+// check returns the warnings of the planned topics, or the error of the one that grows most.
+func (d *reservedStorageDataSource) check(
+	ctx context.Context, c *cluster, ledger *storagelimit.Ledger, model reservedStorageModel,
+) []problem.Problem {
+	limiter, settings := d.session.limiter, d.session.settings.Quota
+	enforcement := d.enforcement(model.Enforce.ValueBool())
+	checker := storagelimit.NewChecker(ledger, enforcement)
+	checker.AfterFirstWrite = d.session.reporter.hasChanged()
+
+	var problems []problem.Problem
+	if settings.Accounting == quota.Measured { // without the disks there are no totals
+		problems = limiter.checkDisks(ctx, settings.Enforcement)
 	}
-	for name, topic := range c.snapshot.Topics {
-		if c.Counts(name) {
-			t.topics[name], t.sizes[name] = c.Topics[name], c.reserved(topic)
+
+	growth := map[string]storagelimit.Growth{}
+	for name := range model.PlannedTopics {
+		growth[name] = ledger.GrowthOf(name)
+	}
+	for _, name := range slices.SortedFunc(maps.Keys(growth), func(a, b string) int {
+		return cmp.Or(cmp.Compare(growth[b].Bytes, growth[a].Bytes), cmp.Compare(a, b))
+	}) {
+		found := limiter.checkInputs(ctx, c, growth[name], enforcement)
+		if !hasError(found) {
+			found = append(found, checker.Check(name)...)
+		}
+		if problems = append(problems, found...); hasError(found) {
+			return problems
 		}
 	}
-	for _, name := range model.ReleasedTopics {
-		delete(t.topics, name)
-		delete(t.sizes, name)
-		delete(t.Final, name)
+
+	if settings.Accounting != quota.Measured {
+		problems = append(problems, limiter.checkVisibility(ctx, c, c.TopicPrefix, quota.Warn)...)
 	}
+	return problems
+}
+
+// changes compares the planned topics with the cluster.
+func (m *reservedStorageModel) changes(c *cluster) ([]plan.Change, diag.Diagnostics) {
+	var changes []plan.Change
 	var diags diag.Diagnostics
-	for _, name := range slices.Sorted(maps.Keys(model.PlannedTopics)) {
-		state, reserved, err := c.planned(name, model.PlannedTopics[name])
-		if err == nil && slices.Contains(model.ReleasedTopics, name) {
+	for _, name := range slices.Sorted(maps.Keys(m.PlannedTopics)) {
+		change, err := m.PlannedTopics[name].change(c, name)
+		if err == nil && slices.Contains(m.ReleasedTopics, name) {
 			err = errors.New("it is in released_topics too")
 		}
 		if err != nil {
-			diags.AddAttributeError(
-				path.Root("planned_topics").AtMapKey(name),
-				"Invalid planned topic",
-				fmt.Sprintf("%q: %v.", name, err),
-			)
+			diags.AddAttributeError(path.Root("planned_topics").AtMapKey(name), "Invalid planned topic",
+				fmt.Sprintf("%q: %v.", name, err))
 			continue
 		}
-		t.topics[name], t.sizes[name] = state, reserved
-		if c.Counts(name) {
-			verdict, _ := own.book(name, []plan.State{state})
-			t.unknown = append(t.unknown, own.AdviseGrowth(verdict, own.limit, state)...)
-			t.Verdicts, t.Final[name] = append(t.Verdicts, verdict), verdict.Planned
-		}
+		changes = append(changes, change)
 	}
-	return t, diags
+	return changes, diags
 }
 
-// planned is a planned topic as the topic resource computes it.
-func (c *cluster) planned(name string, model *plannedTopicModel) (plan.State, reservation.Reservation, error) {
-	var asked topicModel
-	if model != nil { // null leaves all of it to the cluster
-		asked = topicModel{
-			Partitions:        model.Partitions,
-			ReplicationFactor: model.ReplicationFactor,
-			Config:            model.Config,
-			Throughput:        model.Throughput,
-		}
+// change computes a planned topic as the topic resource does. A null topic uses the cluster's defaults.
+func (m *plannedTopicModel) change(c *cluster, name string) (plan.Change, error) {
+	resource := topicModel{Name: types.StringValue(name)}
+	if m != nil {
+		resource.Partitions, resource.ReplicationFactor = m.Partitions, m.ReplicationFactor
+		resource.Config, resource.Throughput = m.Config, m.Throughput
 	}
-	asked.Name = types.StringValue(name)
-	topic := asked.topic()
+
+	topic := resource.topic()
 	if err := topicconfig.CheckName(name); err != nil {
-		return plan.State{}, reservation.Reservation{}, err
+		return plan.Change{}, err
 	}
 	if invalid := topic.Settings.Validate(); len(invalid) > 0 {
-		return plan.State{}, reservation.Reservation{}, invalid[0]
+		return plan.Change{}, invalid[0]
 	}
+
 	var before *plan.Topic
-	if _, isLive := c.Topics[name]; isLive {
-		before = c.Held(name, func(key string) bool {
-			_, listed := topic.Settings[key]
-			return listed || manages(key, topic.Settings, false)
-		})
+	if _, exists := c.Topics[name]; exists {
+		before = c.Held(name, func(key string) bool { return takesOver(key, topic.Settings) })
+		before.BytesPerSecond = topic.BytesPerSecond // there is no prior rate to compare with
 	}
+
 	change := c.Diff(before, c.Complete(before, topic))
 	if !change.Known() {
-		return plan.State{}, reservation.Reservation{},
-			errors.New("set partitions and replication_factor, because the cluster's defaults cannot be read")
+		return change, errors.New("set partitions and replication_factor, because the cluster's defaults cannot be read")
 	}
-	state := c.Result(change)
-	reserved, err := c.Reserve(state)
-	return state, reserved, err
+	_, err := c.Reserve(c.Result(change))
+	return change, err
 }
 
-// check refuses planned topics that would exceed the limit.
-func (t *totals) check(enforcement quota.Enforcement) []problem.Problem {
-	found := problem.Problem{At: "planned_topics", Title: "Storage limit exceeded"}
-	if enforcement == quota.Warn {
-		found.Severity = problem.Warning
+func (m *reservedStorageModel) setTotals(r storagelimit.Review) {
+	m.LiveBytes, m.FinalBytes, m.PeakBytes = tfvalue.Number(r.Live), tfvalue.Number(r.Final), tfvalue.Number(r.Peak)
+	m.UnreservedBytes = tfvalue.Number(r.Unreserved)
+	m.LivePartitions, m.PeakPartitions = types.Int64Value(r.LivePartitions), types.Int64Value(r.PeakPartitions)
+	m.PeakReplicas = types.Int64Value(r.PeakReplicasPerBroker)
+	m.Summary, m.Report = types.StringValue(r.Summary()), types.StringValue(r.Report())
+
+	m.CapacityBytes, m.LimitBytes = capacityAndLimit(r.Limit)
+	m.LimitExceeded = types.BoolValue(r.Exceeded)
+	if r.Limit.Exists() {
+		m.AvailableBytes = tfvalue.Number(new(big.Int).Sub(big.NewInt(r.Limit.Bytes), r.Peak))
+		m.HeadroomBytes = types.Int64Value(r.Headroom)
+		m.ReservedPercent = tfvalue.Decimal(storagelimit.Percent(r.Live, r.Limit.CapacityBytes, 2))
 	}
-	var endless []string
-	growing := t.Growing()
-	for _, v := range growing {
-		if v.Outcome == quota.BecomesUnbounded {
-			endless = append(endless, v.Topic)
+}
+
+// setTopics sets the attributes that describe the topics after the apply.
+func (m *reservedStorageModel) setTopics(c *cluster, changes []plan.Change) {
+	topics := maps.Clone(c.Topics)
+	maps.DeleteFunc(topics, func(name string, _ plan.State) bool { return !c.Counts(name) })
+	for _, name := range m.ReleasedTopics {
+		delete(topics, name)
+	}
+	for _, change := range changes {
+		topics[change.After.Name] = c.Result(change)
+	}
+
+	var unbounded []string
+	remote := new(big.Int)
+	m.Topics = map[string]reservedTopicModel{}
+	for _, name := range slices.Sorted(maps.Keys(topics)) {
+		reserved := c.reservationOf(topics[name])
+		m.Topics[name] = reservedTopicModel{
+			Partitions:          types.Int64Value(topics[name].Partitions),
+			ReplicationFactor:   types.Int64Value(topics[name].ReplicationFactor),
+			ReservedBytes:       tfvalue.Amount(reserved.Amount()),
+			RemoteReservedBytes: tfvalue.Amount(reserved.Remote),
 		}
-	}
-	switch {
-	case enforcement == quota.Off:
-		return nil
-	case len(endless) > 0:
-		found.Title = "Topic has no size limit"
-		found.Detail = fmt.Sprintf(
-			"Set \"retention.bytes\" on %s: they could grow without end.", strings.Join(endless, ", "))
-	case t.Total().Growing > 0 && t.Limit.Exceeds(t.Total().Peak):
-		found.Detail = "The planned topics exceed the storage limit.\n\n" + plan.LimitTable(t.Total(), t.Limit)
-	default:
-		return t.unknown
-	}
-	return []problem.Problem{found}
-}
-
-// fill writes the totals into the data source.
-func (t *totals) fill(model *reservedStorageModel) {
-	remote, endless := quota.Live{}, []string{}
-	for _, name := range slices.Sorted(maps.Keys(t.sizes)) {
-		if !t.cluster.Counts(name) {
+		if !c.Counts(name) {
 			continue
 		}
-		if remote[name] = t.sizes[name].Remote; t.sizes[name].Unbounded {
-			endless = append(endless, name)
+
+		remote.Add(remote, big.NewInt(m.Topics[name].RemoteReservedBytes.ValueInt64()))
+		if reserved.Unbounded {
+			unbounded = append(unbounded, name)
 		}
 	}
-	remoteBytes, _ := remote.Total()
-	final, _ := t.Final.Total()
-	live, peak := t.Total().Live, t.Peak()
-	model.LiveBytes, model.FinalBytes, model.PeakBytes = tfvalue.Number(
-		live,
-	), tfvalue.Number(
-		final,
-	), tfvalue.Number(
-		peak,
-	)
-	model.RemoteBytes = tfvalue.Number(remoteBytes)
-	model.CapacityBytes, model.LimitBytes = capacityAndLimit(t.Limit)
-	model.AvailableBytes, model.ReservedPercent = types.NumberNull(), types.NumberNull()
-	if t.Limit.Exists() {
-		model.AvailableBytes = tfvalue.Number(new(big.Int).Sub(big.NewInt(t.Limit.Bytes), peak))
-		model.ReservedPercent = tfvalue.Decimal(quota.Percent(live, t.Limit.CapacityBytes, 2))
+
+	m.RemoteBytes, m.UnboundedTopics = tfvalue.Number(remote), tfvalue.Strings(unbounded)
+	m.UnreadableTopics = tfvalue.Strings(slices.DeleteFunc(
+		c.snapshot.UnreadableNames(), func(name string) bool { return !c.Counts(name) }))
+	if !m.IncludeTopics.ValueBool() {
+		m.keepLargestTopics()
 	}
-	model.LimitExceeded = types.BoolValue(t.Limit.Exceeds(peak))
-	model.UnboundedTopics = tfvalue.Strings(endless)
-	model.Topics = t.list(model.IncludeTopics.ValueBool())
-	model.Summary, model.Report = types.StringValue(t.Summary()), types.StringValue(t.Report())
 }
 
-// list shows the planned topics and, of the others, all or the ten largest.
-func (t *totals) list(all bool) map[string]reservedTopicModel {
-	names := slices.SortedFunc(maps.Keys(t.sizes), func(a, b string) int {
-		return cmp.Or(cmp.Compare(t.sizes[b].ReservedBytes, t.sizes[a].ReservedBytes), cmp.Compare(a, b))
+// keepLargestTopics keeps the planned topics and the ten largest others.
+func (m *reservedStorageModel) keepLargestTopics() {
+	others := slices.DeleteFunc(slices.Sorted(maps.Keys(m.Topics)), func(name string) bool {
+		_, isPlanned := m.PlannedTopics[name]
+		return isPlanned
 	})
-	list, others := map[string]reservedTopicModel{}, 0
-	for _, name := range names {
-		if _, planned := t.planned[name]; !planned {
-			if others++; !all && others > 10 {
-				continue
-			}
-		}
-		topic := t.topics[name]
-		list[name] = reservedTopicModel{
-			Partitions:          types.Int64Value(topic.Partitions),
-			ReplicationFactor:   types.Int64Value(topic.ReplicationFactor),
-			ReservedBytes:       tfvalue.Amount(t.sizes[name].Amount()),
-			RemoteReservedBytes: tfvalue.Amount(t.sizes[name].Remote),
-		}
+	slices.SortStableFunc(others, func(a, b string) int {
+		return cmp.Compare(m.Topics[b].ReservedBytes.ValueInt64(), m.Topics[a].ReservedBytes.ValueInt64())
+	})
+
+	for _, name := range others[min(10, len(others)):] {
+		delete(m.Topics, name)
 	}
-	return list
 }

@@ -18,6 +18,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
@@ -55,7 +56,9 @@ func TestDocs_Tables(t *testing.T) {
 		{"guides/reserved-size.md", "| capacity |", 1, func(row []string) []string {
 			capacity := map[string]int64{"2 TB": 2e12, "2 TiB": 2 << 40}[row[0]]
 			limit := func(percent int64) string {
-				return grouped(quota.Settings{CapacityBytes: capacity, LimitPercent: percent}.Limit().Bytes)
+				return grouped(storagelimit.ConfiguredLimit(
+					quota.Settings{CapacityBytes: capacity, LimitPercent: percent},
+				).Bytes)
 			}
 			return []string{grouped(capacity), limit(90), limit(85)}
 		}},

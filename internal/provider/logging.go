@@ -13,7 +13,7 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-log/tflog"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
 // LogLevelVariable has the level of the provider's own lines (terraform-plugin-go derives it from [Address]).
@@ -75,12 +75,12 @@ func (h *logHandler) Handle(ctx context.Context, line slog.Record) error {
 	return nil
 }
 
-// logBooked logs what a planned change was counted as.
-func logBooked(ctx context.Context, verdict quota.Verdict, limit quota.Limit) {
+// logBooked logs how a planned change was counted. Numbers are strings, because Terraform prints large ones as 1.3e+10.
+func logBooked(ctx context.Context, topic string, ledger *storagelimit.Ledger, rejected bool) {
+	current, peak, limit := ledger.Totals()
 	tflog.Debug(ctx, "Storage booked", map[string]any{
-		// As texts: Terraform prints large numbers as 1.3e+10.
-		"topic": verdict.Topic, "growth_bytes": strconv.FormatInt(verdict.Growth, 10),
-		"live_bytes": verdict.Live.String(), "peak_bytes": verdict.Peak.String(),
-		"limit_bytes": strconv.FormatInt(limit.Bytes, 10), "refused": verdict.Outcome != quota.Fits,
+		"topic": topic, "growth_bytes": strconv.FormatInt(ledger.GrowthOf(topic).Bytes, 10),
+		"live_bytes": current.String(), "peak_bytes": peak.String(),
+		"limit_bytes": strconv.FormatInt(limit.Bytes, 10), "refused": rejected,
 	})
 }

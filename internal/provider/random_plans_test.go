@@ -91,6 +91,10 @@ func (p *randomPlan) measured() (refused bool) {
 				window = 1_000_000 // a year is more than 1 % of the disks too
 			}
 			will = min(up(average*window*after.replicas, 12_000*max(timed, 1)), after.most(), capacity/100)
+		case held && after.bytes > before.bytes:
+			will = after.most()
+		case before.bytes >= 0 && p.stored[name] >= before.bytes && after.bytes > before.bytes:
+			will = (after.bytes + segmentBytes) * livesOn // all data is in the first partition
 		case held && after.partitions > before.partitions:
 			will = min(up(size*after.partitions, before.partitions), after.most())
 		}
@@ -106,7 +110,9 @@ func (p *randomPlan) reserved() (refused bool) {
 	}
 	peak, grows := int64(0), false
 	for name, topic := range p.live {
-		if _, isAsked := p.asked[name]; !isAsked && topic.bytes >= 0 {
+		if topic.bytes < 0 {
+			peak += p.stored[name] * livesOn
+		} else if _, isAsked := p.asked[name]; !isAsked {
 			peak += reserves(topic)
 		}
 	}
@@ -149,8 +155,10 @@ func TestRandomPlans_AreJudgedByTheirSum(t *testing.T) {
 		states := importedStates(t, fake, slices.Collect(maps.Keys(p.live)))
 		for range plans {
 			p.ask(random)
-			fake.SetDisks(kafkatest.FakeDisks{TotalBytes: diskBytes, UsedBytes: p.used, Topics: p.stored})
 			for accounting, want := range map[string]bool{"measured": p.measured(), "reserved": p.reserved()} {
+				// Reservations get empty disks, so that only their sum decides.
+				used := map[string]int64{"measured": p.used}[accounting]
+				fake.SetDisks(kafkatest.FakeDisks{TotalBytes: diskBytes, UsedBytes: used, Topics: p.stored})
 				capacity := map[string]string{"reserved": fmt.Sprint(diskBytes)}[accounting]
 				t.Setenv("KAFKASTORAGE_ACCOUNTING", accounting)
 				t.Setenv("KAFKASTORAGE_CAPACITY_BYTES", capacity)

@@ -18,6 +18,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -149,7 +150,7 @@ func (r *tieredStorageResource) ModifyPlan(
 	if s.settings.LimitUnknown && !tiers.Settings.Empty() {
 		refuses(s.limiter.deferToApply(config.Topic))
 	} else if _, withTiers := c.States(name, p.topic, &tiers); c.Counts(name) && !tiers.Settings.Empty() {
-		if _, problems := s.limiter.book(ctx, c, name, withTiers); refuses(problems) {
+		if refuses(s.limiter.check(ctx, c, storagelimit.Change{Topic: name, States: withTiers})) {
 			return
 		}
 	}

@@ -154,6 +154,10 @@ func (p *topicPlanner) planNoOp(ctx context.Context, change plan.Change, hasNewI
 	}
 
 	p.report(p.checkReassignment(ctx))
+	if change.After.BytesPerSecond != change.Before.BytesPerSecond {
+		p.report(p.cluster.Check(change)) // the rate decides how fast segments roll
+	}
+	p.report(p.session.limiter.checkDeclaredRate(ctx, p.cluster, change))
 }
 
 // planChange checks a change against the rules, the storage limit and the brokers, and reports data loss.
@@ -191,6 +195,9 @@ func (p *topicPlanner) planStorage(ctx context.Context, change plan.Change) bool
 	}
 
 	p.config.setReservation(reserved)
+	if p.config.Throughput.IsUnknown() && p.session.limiter.usesDisks() {
+		p.report(p.session.limiter.deferToApply(p.config.Name))
+	}
 	return p.report(p.session.limiter.checkTopic(ctx, p.cluster, change))
 }
 

@@ -179,7 +179,7 @@ func TestTopicUnknownInputsAreJudgedInApply(t *testing.T) {
 	w.Write(unknownTopics)
 	w.Plan(tftest.Changes)
 	refused := w.Apply(tftest.Failure)
-	refused.Contains(t, "Error: "+titleLimit, "5020581887 bytes are left")
+	refused.Contains(t, "Error: "+titleLimit, "5020581887 bytes are available")
 	refused.Omits(t, "inconsistent")
 	if fake.Has("partitions") && fake.Has("setting") && fake.Has("map") && fake.Has("name-3") {
 		t.Error("the topic was created before the check")

@@ -18,6 +18,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
 // session is what one provider configuration shares between all calls of its process: the client, the first reading of
@@ -185,13 +186,13 @@ func (s *session) moving(ctx context.Context, topic string) bool {
 }
 
 // usage is what is known of a topic's size and rate. It is for what is shown, never for a plan.
-func (s *session) usage(ctx context.Context, c *cluster, topic string) plan.Usage {
+func (s *session) usage(ctx context.Context, c *cluster, topic string) storagelimit.Usage {
 	disks, err := s.client.Disks(ctx)
 	stored, listed := disks.Topics[topic]
 	if err != nil || !listed {
-		return plan.Usage{}
+		return storagelimit.Usage{}
 	}
-	return c.Usage(topic, stored, s.client.Offsets(ctx)[topic])
+	return storagelimit.UsageOf(&c.Cluster, topic, stored, s.client.Offsets(ctx)[topic])
 }
 
 // checkOwner refuses a setting that both resources of a topic manage: each would undo the other.

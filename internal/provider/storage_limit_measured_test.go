@@ -10,7 +10,6 @@ import (
 	"maps"
 	"math"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -22,30 +21,39 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// fleetTopic is a topic of testdata/fleet.json, which is the shape of a real fleet.
 type fleetTopic struct {
-	Name       string            `json:"name"`
-	Partitions int32             `json:"partitions"`
-	Config     map[string]string `json:"config"`
+	Name       string
+	Partitions int32
+	Config     map[string]string
+}
+
+// generateFleet returns 128 topics, most with time-based retention. The first has no settings.
+func generateFleet(random *rand.Rand) []fleetTopic {
+	pick := func(values ...string) string { return values[random.IntN(len(values))] }
+
+	fleet := []fleetTopic{{"defaults", 1, map[string]string{}}}
+	for i := range 127 {
+		config := map[string]string{"retention.ms": pick("86400000", "259200000", "604800000", "2592000000", "-1")}
+		switch random.IntN(8) {
+		case 0:
+			config = map[string]string{"cleanup.policy": "compact"}
+		case 1:
+			config["retention.bytes"] = pick("1073741824", "107374182400")
+		}
+		fleet = append(fleet, fleetTopic{fmt.Sprint("topic", i), 1 + random.Int32N(15), config})
+	}
+	return fleet
 }
 
 // startFleet starts a cluster with the fleet, and sizes as they usually are: a few topics have most of the bytes. It
 // returns the configuration that imports the topics, and the same without the imports.
 func startFleet(t *testing.T) (fake *kafkatest.Fake, sizes map[string]int64, imports, resources string) {
 	t.Helper()
-	text, err := os.ReadFile("testdata/fleet.json")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var fleet []fleetTopic
-	if err := json.Unmarshal(text, &fleet); err != nil {
-		t.Fatal(err)
-	}
 	fake = kafkatest.StartFake(t, kafkatest.FakeOptions{Config: map[string]string{"default.replication.factor": "3"}})
 	random := rand.New(rand.NewPCG(22, 1))
 	sizes = map[string]int64{}
 	var blocks, all strings.Builder
-	for i, topic := range fleet {
+	for i, topic := range generateFleet(random) {
 		fake.CreateTopic(t, topic.Name, topic.Partitions, topic.Config)
 		sizes[topic.Name] = int64(math.Exp(2.5*random.NormFloat64()) * (1 << 28))
 		config, err := json.Marshal(topic.Config)
@@ -97,7 +105,7 @@ func TestMeasured_AFleetKeptByTime(t *testing.T) {
 	known := `throughput_bytes_per_second = 1000000
   config = { "retention.ms" = 604800000 }`
 	w.Write(fleet + topic("known", 10, known))
-	w.Plan(tftest.Failure).Contains(t, titleLimit, "broker 0 is 84 % full", "What would fit")
+	w.Plan(tftest.Failure).Contains(t, titleLimit, "broker 0 is 84 % full", "To fit, set")
 	// the first topic sets nothing
 	w.Write(strings.Replace(fleet, "jsondecode(\"{", "jsondecode(\"{\\\"flush.ms\\\":\\\"7\\\"", 1))
 	w.Plan(tftest.Changes).Omits(t, "Warning", "Error")
@@ -187,12 +195,13 @@ func TestMeasured_OnlyAKnownRateRefuses(t *testing.T) {
 	fake.SetDisks(disks)
 	keep := func(name, ms string) string { return topic(name, 1, `config = { "retention.ms" = `+ms+` }`) }
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
-	w.Write(topic("a", 9, `config = { "retention.bytes" = 5497558138880 }`) + keep("b", "-1"))
-	if got := w.Plan(
-		tftest.Changes,
-	); got.Count("Warning: "+titleGrowth) != 1 ||
-		!strings.Contains(got.Flat(), "No topic has data") {
-		t.Errorf("without data:\n%s", got.Text)
+	for resource, reason := range map[string]string{
+		topic("a", 9, `config = { "retention.bytes" = 5497558138880 }`): "larger than any disk",
+		keep("a", "-1"):        "no time-based retention",
+		keep("a", "604800000"): "No topic has data",
+	} {
+		w.Write(resource)
+		w.Plan(tftest.Changes).Contains(t, "Warning: "+titleGrowth, reason)
 	}
 
 	steady, young := keep("steady", "259200000"), keep("young", "259200000")
@@ -208,7 +217,7 @@ func TestMeasured_OnlyAKnownRateRefuses(t *testing.T) {
 	disks.Topics = map[string]int64{"steady": 356_400_000, "young": 300_000_000}
 	fake.SetDisks(disks)
 	for _, ms := range []string{"2592000000", "-1"} {
-		w.ExpectError(keep("steady", ms)+young, titleLimit, "At 1,000 B/s")
+		w.ExpectError(keep("steady", ms)+young, titleLimit, "at 1,000 B/s")
 		w.Write(steady + keep("young", ms))
 		w.Plan(tftest.Changes).Contains(t, "Warning: "+titleGrowth, "once its records span a day")
 	}

@@ -29,7 +29,7 @@ func TestQuota_RefusesWhatOnlyTogetherIsTooMuch(t *testing.T) {
 	w.Write(topic("a", 3, gibibyte))
 	w.Plan(tftest.Changes).Omits(t, "Warning", "Error")
 	both := topic("a", 3, gibibyte) + topic("b", 3, gibibyte)
-	w.ExpectError(both, titleLimit, "5020581888 bytes", "5020581887 bytes are left")
+	w.ExpectError(both, titleLimit, "5020581888 bytes", "5020581887 bytes are available")
 	w.Apply(tftest.Failure)
 	if fake.Has("a") || fake.Has("b") {
 		t.Error("a refused plan has created a topic")

@@ -20,10 +20,10 @@ const (
 	titleUnreadable     = "Some topics are not counted"
 	titleNotCovered     = "Topic is not covered by the storage limit"
 	titleDeletesData    = "Topic with data will be deleted"
-	titleGrowth         = "Growth of the topic is not known"
+	titleGrowth         = "Topic growth is unknown"
 	titleNoDisks        = "Disk usage cannot be read"
-	titleSilentBrokers  = "Some brokers do not answer"
-	titleMayNotComeBack = "Topic may not come back after it is replaced"
+	titleSilentBrokers  = "Some brokers do not respond"
+	titleMayNotComeBack = "Replaced topic may not be created again"
 
 	titleExists          = "Topic exists already"
 	titleLoses           = "Existing topic loses settings"

@@ -52,6 +52,8 @@ func (r *settingsReader) accounting(settings *Settings) {
 		r.invalid(argument, text, "\"reserved\": this service limits what topics reserve. Set capacity_bytes")
 	case accounting == quota.Reserved && platform == reservation.ApsaraMQ:
 		r.invalid(argument, text, "\"measured\": topics of ApsaraMQ are kept by time and reserve no storage")
+	case text == "" && !limits.HasCapacity() && limits.LimitsPartitions() &&
+		(accounting == quota.Reserved || settings.TopicPrefix != ""): // only partitions are limited
 	case accounting == quota.Reserved && !limits.HasCapacity():
 		r.missing("storage_quota.capacity_bytes", "storage_quota")
 	case settings.TopicPrefix != "" && !limits.HasCapacity():
@@ -87,12 +89,22 @@ var storageQuotaArguments = []argument{
 		"storage_quota.topic_prefix", aText, "", "Only topics whose names begin with this count, as a budget for one " +
 			"team. Default: all topics.",
 	},
+	{
+		"storage_quota.max_partitions", aSize, "", "Maximum number of partitions of all counted topics, without " +
+			"replicas, as IBM Event Streams sells them. Default: no limit.",
+	},
+	{
+		"storage_quota.max_replicas_per_broker", aSize, "", "Maximum number of partition replicas on each broker, as " +
+			"Amazon MSK states it. It includes internal topics and ignores `topic_prefix`. Default: no limit.",
+	},
 }
 
 func (r *settingsReader) storageQuota(settings *Settings) {
 	settings.Quota = quota.Settings{
-		CapacityBytes: r.integer("storage_quota.capacity_bytes", 0, 1<<63-1),
-		LimitPercent:  r.integer("storage_quota.limit_percent", settings.Platform.LimitPercent(), 100),
+		CapacityBytes:        r.integer("storage_quota.capacity_bytes", 0, 1<<63-1),
+		LimitPercent:         r.integer("storage_quota.limit_percent", settings.Platform.LimitPercent(), 100),
+		MaxPartitions:        r.integer("storage_quota.max_partitions", 0, 1<<63-1),
+		MaxReplicasPerBroker: r.integer("storage_quota.max_replicas_per_broker", 0, 1<<63-1),
 	}
 	settings.TopicPrefix = r.text("storage_quota.topic_prefix")
 	r.enforcement(settings)

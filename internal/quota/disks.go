@@ -11,6 +11,23 @@ type Disks struct {
 	Topics map[string]Stored
 	// Silent are the brokers that have replicas and gave no answer.
 	Silent []int64
+	// Dirs are the log directories that are online, and Offline those that have failed.
+	Dirs, Offline []LogDir
+}
+
+// LogDir is a log directory. Its Disk is the volume that it is on, and is zero before Kafka 3.3.
+type LogDir struct {
+	Broker int64
+	Path   string
+	Disk
+	// Replicas are the sizes of the replicas in the directory.
+	Replicas map[Partition]int64
+}
+
+// Partition identifies a partition.
+type Partition struct {
+	Topic string
+	ID    int32
 }
 
 // Disk is the size of a broker's disks, and how much of it is in use.

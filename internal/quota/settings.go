@@ -1,6 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
+// Package quota has the inputs of the storage limit.
 package quota
 
 import "slices"
@@ -54,6 +55,10 @@ type Settings struct {
 	Enforcement Enforcement
 	// Accounting is what is compared with the limit; "" is [Reserved].
 	Accounting Accounting
+	// MaxPartitions limits the partitions of all counted topics, without replicas. 0 is no limit.
+	MaxPartitions int64
+	// MaxReplicasPerBroker limits the replicas on each broker, of all topics. 0 is no limit.
+	MaxReplicasPerBroker int64
 }
 
 // HasCapacity says whether the capacity is set.
@@ -61,9 +66,24 @@ func (s Settings) HasCapacity() bool {
 	return s.CapacityBytes > 0
 }
 
-// HasLimit says whether there is a limit at all.
-func (s Settings) HasLimit() bool {
+// CanMeasure reports whether the size of the disks is configured or reported.
+func (s Settings) CanMeasure(disks Disks) bool {
+	return s.HasCapacity() || len(disks.Brokers) > 0
+}
+
+// LimitsStorage reports whether there is a limit in bytes.
+func (s Settings) LimitsStorage() bool {
 	return s.HasCapacity() || s.Accounting == Measured
+}
+
+// LimitsPartitions reports whether there is a limit on partitions or replicas.
+func (s Settings) LimitsPartitions() bool {
+	return s.MaxPartitions > 0 || s.MaxReplicasPerBroker > 0
+}
+
+// HasLimit reports whether there is any limit.
+func (s Settings) HasLimit() bool {
+	return s.LimitsStorage() || s.LimitsPartitions()
 }
 
 // Enforced says whether there is a limit that refuses, or at least warns.

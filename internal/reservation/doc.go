@@ -25,6 +25,6 @@
 // [Of] is a pure function from effective settings to a [Reservation] with all its
 // parts, so that an error message, a data source and a function print the same
 // numbers. Arithmetic is on big integers and comes back as int64, never as a wrap.
-// "No bound" is a state ([Reservation.Unbounded]), never a number. [FitPartitions] and
-// [FitRetention] turn the rule round: the most that still fits a budget.
+// "No bound" is a state ([Reservation.Unbounded]), never a number.
+// [FitRetention] finds the largest retention that fits.
 package reservation

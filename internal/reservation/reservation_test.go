@@ -254,13 +254,7 @@ func TestFit_TheMostThatFitsAndNoMore(t *testing.T) {
 			r, err := reservation.Of(platform, in)
 			return err == nil && !r.Unbounded && big.NewInt(r.ReservedBytes).Cmp(budget) <= 0
 		}
-		partitions := reservation.FitPartitions(platform, in, budget)
-		fitting, one := in, in
-		fitting.Partitions, one.Partitions = partitions, partitions+1
-		if partitions > 0 && !within(fitting) || partitions < math.MaxInt32 && within(one) {
-			t.Fatalf("%d partitions are not the most that fit %s", partitions, budget)
-		}
-		_, retention, ok := reservation.FitRetention(platform, in, budget)
+		_, retention, ok := reservation.FitRetention(platform, in, withinBudget(platform, in, budget))
 		with := func(bytes int64) reservation.Topic {
 			changed := in
 			retention := topicconfig.Settings{topicconfig.RetentionBytes: strconv.FormatInt(bytes, 10)}

@@ -190,7 +190,7 @@ func TestFitRetention_NamesTheKeyThatLimits(t *testing.T) {
 		"local without a total":              {kafka, tier(with(base, byTotal, "-1"), "-1"), byLocal, fourGiB, true},
 		"never above the total":              {kafka, small("1000"), byLocal, 1000, true},
 		"below it on MSK":                    {msk, small("1000"), byLocal, 999, true},
-		"nothing is below no bytes":          {msk, small("0"), byLocal, -1, false},
+		"nothing is below no bytes":          {msk, small("0"), byLocal, 0, false},
 		"copying is disabled":                {kafka, tier(uncopied, "-2"), byTotal, fourGiB, true},
 		"both would have to change":          {kafka, tier(uncopied, "107374182400"), byTotal, 0, false},
 		"deletes nothing but local data":     {kafka, tier(endless, "-2"), byLocal, fourGiB, true},
@@ -198,7 +198,7 @@ func TestFitRetention_NamesTheKeyThatLimits(t *testing.T) {
 		"no key limits what is compacted":    {kafka, with(tier(base, "5"), "cleanup.policy", "compact"), "", 0, false},
 		"no tiers":                           {reservation.EventStreams, tier(base, "5"), byTotal, fourGiB, true},
 	} {
-		key, bytes, ok := reservation.FitRetention(c.platform, c.in, budget)
+		key, bytes, ok := reservation.FitRetention(c.platform, c.in, withinBudget(c.platform, c.in, budget))
 		if key != c.key || bytes != c.bytes || ok != c.ok {
 			t.Errorf("%s: %q, %d, %v; want %q, %d, %v", name, key, bytes, ok, c.key, c.bytes, c.ok)
 		}
@@ -220,5 +220,12 @@ func TestMax_UnboundedIsAboveEveryNumber(t *testing.T) {
 		if got := reservation.Max(c.of...); got != c.want {
 			t.Errorf("%v: %v", c.of, got)
 		}
+	}
+}
+
+func withinBudget(platform reservation.Platform, topic reservation.Topic, budget *big.Int) func(string, int64) bool {
+	return func(key string, bytes int64) bool {
+		r, err := reservation.Of(platform, with(topic, key, strconv.FormatInt(bytes, 10)))
+		return err == nil && !r.Unbounded && big.NewInt(r.ReservedBytes).Cmp(budget) <= 0
 	}
 }

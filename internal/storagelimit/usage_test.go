@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package plan_test
+package storagelimit_test
 
 import (
 	"testing"
@@ -10,6 +10,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -18,7 +19,7 @@ import (
 func TestUsage(t *testing.T) {
 	t.Parallel()
 	const stored, threeDays = 604_800_000, 3 * 86_400
-	const hour, day, week = int64(3_600_000), 24 * int64(3_600_000), int64(604_800_000)
+	const week = 7 * day
 	keep := func(ms string) topicconfig.Settings {
 		return topicconfig.Settings{"retention.ms": ms, "segment.ms": "7200000"}
 	}
@@ -45,9 +46,22 @@ func TestUsage(t *testing.T) {
 			offsets{{Recent: 250, RecentAgeMs: week, End: 750}, {Recent: 250, RecentAgeMs: 9 * week, End: 250}},
 			0, 500, 2 * 3 * 1024,
 		},
-		"kept for ten minutes":      {keep("600000"), tenMinutes, 0, 1_008_000, 3 * (stored + 1<<29)},
-		"full in ten minutes":       {sized, tenMinutes, 0, 1_008_000, 3 * 1024},
-		"ten minutes after a pause": {keep("82800000"), tenMinutes, 0, 168_000, 3 * (168_000*23*3600 + 1<<29)},
+		"kept for ten minutes": {keep("600000"), tenMinutes, 0, 1_008_000, 3 * (stored + 1<<29)},
+		"full in ten minutes":  {sized, tenMinutes, 0, 1_008_000, 3 * 1024},
+		"paused or purged":     {keep("82800000"), tenMinutes, 0, unknown, unknown},
+		"55 of 60 records deleted in the only segment": {
+			topicconfig.Settings{"retention.ms": "-1"},
+			offsets{{Start: 55, LocalStart: 55, RemoteEnd: 55, Recent: 55, RecentAgeMs: 5 * hour, End: 60}},
+			0, unknown, unknown,
+		},
+		"retention was raised": {
+			keep("-1"),
+			offsets{{Start: 900, LocalStart: 900, RemoteEnd: 900, Recent: 900, RecentAgeMs: day, End: 1000}},
+			0, 7000, unknown,
+		},
+		"a partition was added": {
+			keep("-1"), offsets{{RecentAgeMs: day, End: 90}, {RecentAgeMs: hour, End: 10}}, 0, 7000, unknown,
+		},
 		"tiered": {
 			keep("82800000"),
 			offsets{{LocalStart: 3000, RemoteEnd: 3500, Recent: 2000, RecentAgeMs: week, End: 4000}},
@@ -72,26 +86,25 @@ func TestUsage(t *testing.T) {
 			Partitions: int64(len(tt.offsets)), ReplicationFactor: 3,
 			Settings: tt.settings.Over(topicconfig.KafkaDefaults()),
 		}}}
-		got := cluster.Usage("t", quota.Stored{ReplicaBytes: stored, Replicas: 2}, tt.offsets)
+		got := storagelimit.UsageOf(&cluster, "t", quota.Stored{ReplicaBytes: stored, Replicas: 2}, tt.offsets)
 		known := func(n int64) *int64 {
 			if n == unknown {
 				return nil
 			}
 			return &n
 		}
-		if diff := cmp.Diff(plan.Usage{
+		if diff := cmp.Diff(storagelimit.Usage{
 			DiskBytes: known(3 * stored), RemoteBytes: known(tt.remote),
 			BytesPerSecond: known(tt.rate), SettlesAtBytes: known(tt.settles),
-			Steady: tt.rate != unknown && name != young,
 		}, got); diff != "" {
 			t.Errorf("%s:\n%s", name, diff)
 		}
 	}
 
-	// A partition without a leader tells no offsets. A rate without it would be too low.
+	// A partition without a leader reports no offsets. A rate without it would be too low.
 	leaderless := plan.Cluster{Topics: map[string]plan.State{"t": {Partitions: 2, Settings: keep("82800000")}}}
-	stands := leaderless.Usage("t", quota.Stored{ReplicaBytes: stored}, offsets{{RecentAgeMs: day, End: 9}})
-	if stands.BytesPerSecond != nil {
-		t.Errorf("%d bytes per second from one of two partitions", *stands.BytesPerSecond)
+	partial := storagelimit.UsageOf(&leaderless, "t", quota.Stored{ReplicaBytes: stored}, offsets{{RecentAgeMs: day, End: 9}})
+	if partial.BytesPerSecond != nil {
+		t.Errorf("%d bytes per second from one of two partitions", *partial.BytesPerSecond)
 	}
 }

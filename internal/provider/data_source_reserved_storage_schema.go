@@ -1,0 +1,186 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"context"
+
+	"github.com/hashicorp/terraform-plugin-framework-validators/int64validator"
+	"github.com/hashicorp/terraform-plugin-framework/datasource"
+	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
+	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
+)
+
+// reservedStorageModel is the data source as Terraform has it.
+type reservedStorageModel struct {
+	PlannedTopics    map[string]*plannedTopicModel `tfsdk:"planned_topics"`
+	ReleasedTopics   []string                      `tfsdk:"released_topics"`
+	Enforce          types.Bool                    `tfsdk:"enforce"`
+	IncludeTopics    types.Bool                    `tfsdk:"include_topics"`
+	WaitFor          types.Dynamic                 `tfsdk:"wait_for"`
+	LiveBytes        types.Number                  `tfsdk:"live_bytes"`
+	FinalBytes       types.Number                  `tfsdk:"final_bytes"`
+	PeakBytes        types.Number                  `tfsdk:"peak_bytes"`
+	LimitBytes       types.Int64                   `tfsdk:"limit_bytes"`
+	CapacityBytes    types.Int64                   `tfsdk:"capacity_bytes"`
+	AvailableBytes   types.Number                  `tfsdk:"available_bytes"`
+	HeadroomBytes    types.Int64                   `tfsdk:"headroom_bytes"`
+	UnreservedBytes  types.Number                  `tfsdk:"unreserved_bytes"`
+	LivePartitions   types.Int64                   `tfsdk:"live_partitions"`
+	PeakPartitions   types.Int64                   `tfsdk:"peak_partitions"`
+	PeakReplicas     types.Int64                   `tfsdk:"peak_replicas_per_broker"`
+	ReservedPercent  types.Number                  `tfsdk:"reserved_percent"`
+	LimitExceeded    types.Bool                    `tfsdk:"limit_exceeded"`
+	UnboundedTopics  []types.String                `tfsdk:"unbounded_topics"`
+	UnreadableTopics []types.String                `tfsdk:"unreadable_topics"`
+	RemoteBytes      types.Number                  `tfsdk:"remote_bytes"`
+	Topics           map[string]reservedTopicModel `tfsdk:"topics"`
+	Summary          types.String                  `tfsdk:"summary"`
+	Report           types.String                  `tfsdk:"report"`
+}
+
+// plannedTopicModel is a topic as a configuration plans it.
+type plannedTopicModel struct {
+	Partitions        types.Int64 `tfsdk:"partitions"`
+	ReplicationFactor types.Int64 `tfsdk:"replication_factor"`
+	Config            types.Map   `tfsdk:"config"`
+	Throughput        types.Int64 `tfsdk:"throughput_bytes_per_second"`
+}
+
+// reservedTopicModel is what one topic reserves.
+type reservedTopicModel struct {
+	Partitions          types.Int64 `tfsdk:"partitions"`
+	ReplicationFactor   types.Int64 `tfsdk:"replication_factor"`
+	ReservedBytes       types.Int64 `tfsdk:"reserved_bytes"`
+	RemoteReservedBytes types.Int64 `tfsdk:"remote_reserved_bytes"`
+}
+
+// Schema describes the data source.
+func (d *reservedStorageDataSource) Schema(
+	_ context.Context,
+	_ datasource.SchemaRequest,
+	resp *datasource.SchemaResponse,
+) {
+	number := func(description string) schema.NumberAttribute {
+		return schema.NumberAttribute{Computed: true, MarkdownDescription: description}
+	}
+	integer := func(description string) schema.Int64Attribute {
+		return schema.Int64Attribute{Computed: true, MarkdownDescription: description}
+	}
+	text := func(description string) schema.StringAttribute {
+		return schema.StringAttribute{Computed: true, MarkdownDescription: description}
+	}
+	names := func(description string) schema.ListAttribute {
+		return schema.ListAttribute{Computed: true, ElementType: types.StringType, MarkdownDescription: description}
+	}
+	resp.Schema = schema.Schema{
+		MarkdownDescription: "What the topics of the cluster reserve now, and what they would reserve with planned " +
+			"topics. Give it the same `local` as the topics.",
+		Attributes: map[string]schema.Attribute{
+			"planned_topics": schema.MapNestedAttribute{
+				MarkdownDescription: "Planned topics by name, computed as `kafkastorage_topic` does. Other " +
+					"attributes of the objects are ignored.",
+				Optional: true,
+				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
+					"partitions": schema.Int64Attribute{
+						MarkdownDescription: "Number of partitions. Default: what the topic has, or the cluster's " +
+							"default.",
+						CustomType: tfvalue.WholeNumber{}, Optional: true,
+						Validators: []validator.Int64{int64validator.AtLeast(1)},
+					},
+					"replication_factor": schema.Int64Attribute{
+						MarkdownDescription: "Number of replicas. Default, or `-1`: what the topic has, or the " +
+							"cluster's default.",
+						CustomType: tfvalue.WholeNumber{}, Optional: true,
+						Validators: []validator.Int64{
+							int64validator.AtLeast(tfvalue.ClusterDefault), int64validator.NoneOf(0),
+						},
+					},
+					"config": schema.MapAttribute{
+						MarkdownDescription: "The topic's own settings, under Kafka's names.",
+						Optional:            true, ElementType: types.StringType,
+					},
+					"throughput_bytes_per_second": schema.Int64Attribute{
+						MarkdownDescription: "Expected write rate of the topic, for its projected size.",
+						CustomType:          tfvalue.WholeNumber{}, Optional: true,
+						Validators: []validator.Int64{int64validator.AtLeast(1)},
+					},
+				}},
+			},
+			"released_topics": schema.SetAttribute{
+				MarkdownDescription: "Names of topics that will be deleted. They leave `final_bytes`, but not " +
+					"`peak_bytes`, because Terraform may delete them last.",
+				Optional: true, ElementType: types.StringType,
+			},
+			"enforce": schema.BoolAttribute{
+				MarkdownDescription: "Whether to fail when the planned topics grow and exceed the limit. Only the " +
+					"environment variable `KAFKASTORAGE_ENFORCEMENT` overrides it. Default: `false`.",
+				Optional: true,
+			},
+			"include_topics": schema.BoolAttribute{
+				MarkdownDescription: "Whether `topics` lists every topic. Default: `false`, the planned topics and " +
+					"the ten largest.",
+				Optional: true,
+			},
+			"wait_for":   waitForAttribute(),
+			"live_bytes": number("What all topics reserve now, in bytes. Topics without a size limit are left out."),
+			"final_bytes": number("What all topics reserve once the planned topics are applied and the released ones " +
+				"are deleted."),
+			"peak_bytes": number("The most that all topics can reserve during the apply, in whatever " +
+				"order Terraform changes them."),
+			"limit_bytes":     schema.Int64Attribute{Computed: true, MarkdownDescription: limitDescription},
+			"capacity_bytes":  schema.Int64Attribute{Computed: true, MarkdownDescription: capacityDescription},
+			"available_bytes": number("`limit_bytes` − `peak_bytes`; may be negative. Null without a capacity."),
+			"headroom_bytes": integer("How much known growth still fits after the planned topics, in total and on the " +
+				"disks. Use this to size new topics. Null without a storage limit."),
+			"unreserved_bytes": number("Bytes that count in addition to `peak_bytes`: the projected size of topics " +
+				"without a size limit, and what compacted topics store beyond their reservation. With `measured` " +
+				"accounting, the projected growth of the other topics."),
+			"live_partitions": integer("Current number of partitions of all counted topics, without replicas."),
+			"peak_partitions": integer("`live_partitions` plus those of the plan. Compared with `max_partitions`."),
+			"peak_replicas_per_broker": integer("Replicas on the fullest broker if new ones are placed evenly. " +
+				"Compared with `max_replicas_per_broker`."),
+			"reserved_percent": number("`live_bytes` in percent of the capacity, cut to two decimals. Null without " +
+				"a capacity."),
+			"limit_exceeded": schema.BoolAttribute{
+				Computed: true,
+				MarkdownDescription: "Whether `peak_bytes` is over `limit_bytes`, or the topics do not fit once " +
+					"`unreserved_bytes` and the individual disks are counted.",
+			},
+			"unbounded_topics":  names("Topics without a size limit, live or planned."),
+			"unreadable_topics": names("Topics whose settings cannot be read. The totals leave them out."),
+			"remote_bytes": number("What the remote tiers can hold after the apply. It does not count towards " +
+				"the limit."),
+			"summary": text("The totals on one line, such as `238.8 GiB reserved, 244.9 GiB after this plan, limit " +
+				"255.0 GiB, 10.1 GiB left`."),
+			"report": text("The totals in Markdown for a pull request, with the limit and the topics that grow most."),
+			"topics": schema.MapNestedAttribute{
+				Computed:            true,
+				MarkdownDescription: "Topics by name: planned ones as planned, the others as they are.",
+				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
+					"partitions": schema.Int64Attribute{
+						Computed:            true,
+						MarkdownDescription: partitionsDescription,
+					},
+					"replication_factor": schema.Int64Attribute{
+						Computed:            true,
+						MarkdownDescription: replicasDescription,
+					},
+					"reserved_bytes": schema.Int64Attribute{
+						Computed:            true,
+						MarkdownDescription: chargedDescription,
+					},
+					"remote_reserved_bytes": schema.Int64Attribute{
+						Computed: true,
+						MarkdownDescription: "What its remote tier can hold; 0 without tiered storage, null when " +
+							"nothing limits it.",
+					},
+				}},
+			},
+		},
+	}
+}

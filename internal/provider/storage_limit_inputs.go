@@ -1,0 +1,131 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+)
+
+// checkInputs reports what the limits need in order to check some growth, but cannot see.
+func (l *storageLimiter) checkInputs(
+	ctx context.Context, c *cluster, growth storagelimit.Growth, enforcement quota.Enforcement,
+) []problem.Problem {
+	var problems []problem.Problem
+	switch {
+	case growth.Replicas: // all topics load the brokers
+		problems = l.checkVisibility(ctx, c, "", enforcement)
+	case growth.Partitions, growth.Storage && l.session.settings.Quota.Accounting != quota.Measured:
+		problems = l.checkVisibility(ctx, c, c.TopicPrefix, enforcement)
+	}
+
+	switch {
+	case hasError(problems):
+	case growth.Asked || growth.Storage:
+		problems = append(problems, l.checkDisks(ctx, enforcement)...)
+	case growth.Rate:
+		problems = append(problems, l.checkDisks(ctx, quota.Warn)...)
+	}
+	return problems
+}
+
+func (l *storageLimiter) checkVisibility(
+	ctx context.Context, c *cluster, prefix string, enforcement quota.Enforcement,
+) []problem.Problem {
+	describesAll, err := l.session.client.SeesAll(ctx, prefix)
+	if err != nil {
+		return l.session.reporter.connectionFailure(err)
+	}
+	return l.session.reporter.shortenRepeats(
+		storagelimit.CheckVisibility(&c.Cluster, prefix, describesAll, c.snapshot.Unreadable, enforcement))
+}
+
+const titleNoDisks = "Disk usage cannot be read"
+
+func (l *storageLimiter) checkDisks(ctx context.Context, enforcement quota.Enforcement) []problem.Problem {
+	if !l.usesDisks() {
+		return nil
+	}
+
+	disks, err := l.session.client.Disks(ctx)
+	return l.session.reporter.shortenRepeats(l.diskProblems(disks, err, enforcement))
+}
+
+// diskProblems explains why some or all disks are missing from the check.
+func (l *storageLimiter) diskProblems(disks quota.Disks, err error, enforcement quota.Enforcement) []problem.Problem {
+	settings := l.session.settings
+
+	var fix string
+	switch {
+	case kafka.IsAuthorization(err):
+		fix = settings.MissingPermission(err)
+	case err != nil:
+		fix = connectionProblem(err, settings).Detail
+	case !settings.Quota.CanMeasure(disks):
+		fix = "Brokers before Kafka 3.3 do not report disk sizes. Set capacity_bytes to the size of all disks, and " +
+			`accounting = "measured", in storage_quota.`
+	default:
+		return append(storagelimit.CheckOffline(disks), checkUnresponsive(disks)...)
+	}
+
+	found := problem.Warnf("", titleNoDisks, "The storage limit is compared with the brokers' disks. %s", fix)
+	switch {
+	case settings.Quota.Accounting != quota.Measured:
+		found.Detail = "Only reservations and declared rates are counted, not what the disks already store. " + fix
+	case settings.Platform == reservation.ApsaraMQ:
+		found.Title = "Storage limit is not checked"
+		found.Detail = "This cluster does not report its disk usage, so all growth passes.\n" + fix
+	case enforcement == quota.Error && !l.session.reporter.hasChanged():
+		found.Severity = problem.Error
+	}
+	return []problem.Problem{found}
+}
+
+func checkUnresponsive(disks quota.Disks) []problem.Problem {
+	var ids []string
+	for _, id := range disks.Silent {
+		ids = append(ids, fmt.Sprint(id))
+	}
+	if ids == nil {
+		return nil
+	}
+	return []problem.Problem{problem.Warnf("", "Some brokers do not respond",
+		"The storage limit is checked without the disks of these brokers: %s. Plan again when they are back.",
+		strings.Join(ids, ", "))}
+}
+
+// checkCounts rejects a topic that relies on cluster defaults that cannot be read. The apply would know no more.
+func (l *storageLimiter) checkCounts(c *cluster, topic string) []problem.Problem {
+	settings := l.session.settings.Quota
+	if !settings.Enforced() || !c.Counts(topic) {
+		return nil
+	}
+
+	found := problem.Errorf("name", "Storage limit cannot be checked",
+		"Set partitions and replication_factor on topic %q, or let the provider read the cluster's defaults. %s",
+		topic, c.Login.Grant(problem.Cluster, "DescribeConfigs"))
+	if settings.Enforcement == quota.Warn {
+		found.Severity = problem.Warning
+	}
+	return []problem.Problem{found}
+}
+
+// checkDefaults warns, once, that the settings that topics inherit are unknown.
+func (l *storageLimiter) checkDefaults(c *cluster) []problem.Problem {
+	const title = "The cluster's defaults cannot be read"
+	denied := c.snapshot.Defaults.Denied
+	if denied == nil || !l.session.reporter.isFirst(title) {
+		return nil
+	}
+	return []problem.Problem{problem.Warnf("", title,
+		"The platform's defaults are assumed instead, so reservations may be wrong. %s",
+		l.session.settings.MissingPermission(denied))}
+}

@@ -1,0 +1,122 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+// smallDisks is a cluster with three disks of 300 MiB, of which topics may use 765 MiB.
+func smallDisks(t *testing.T, stored map[string]int64) *kafkatest.Fake {
+	t.Helper()
+	fake := kafkatest.StartFake(t, tieredFake())
+	disks := kafkatest.FakeDisks{TotalBytes: 300 << 20, Topics: stored}
+	for name, bytes := range stored {
+		fake.CreateTopic(t, name, 1, nil)
+		disks.UsedBytes += bytes
+	}
+	fake.SetDisks(disks)
+	return fake
+}
+
+// declared is a topic with 7 days of retention. At 850 B/s it grows to 496 MiB.
+func declared(name string, rate int, more string) string {
+	return topic(name, 3, fmt.Sprintf(`replication_factor = 1
+  throughput_bytes_per_second = %d
+  config = { "segment.bytes" = 4194304 }
+  %s`, rate, more))
+}
+
+func TestStorageLimit_CountsRatesOfUnchangedTopics(t *testing.T) {
+	t.Parallel()
+	fake := smallDisks(t, nil)
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
+	w.Converge(declared("a", 850, ""))
+
+	fake.ForgetRequests()
+	w.Plan(tftest.NoChanges)
+	if requests := fake.Requests(); requests["DescribeLogDirs"]+requests["ListOffsets"] > 0 {
+		t.Errorf("a plan without changes measures the cluster: %v", requests)
+	}
+
+	w.ExpectError(declared("a", 850, "")+declared("b", 850, "depends_on = [kafkastorage_topic.a]"),
+		titleLimit, `Topic "b" needs`, "with kafkastorage_topic.b")
+	w.ExpectError(declared("a", 850, "depends_on = [kafkastorage_topic.b]")+declared("b", 850, ""),
+		titleLimit, `Topic "b" needs`, "with kafkastorage_topic.a")
+
+	w.Write(declared("a", 85_000_000, ""))
+	w.Apply(tftest.Success).Contains(t, "Warning: "+titleLimit)
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
+}
+
+func TestStorageLimit_LowerRateGetsSegmentAdvice(t *testing.T) {
+	t.Parallel()
+	w := tftest.WithProvider(t, providerBlock(smallDisks(t, nil).Bootstrap(), ""))
+	daily := func(rate string) string {
+		return topic("t", 1, "throughput_bytes_per_second = "+rate+"\n"+`config = { "retention.ms" = 86400000 }`)
+	}
+
+	w.Converge(daily("1000000"))
+	w.Write(daily("100"))
+	w.Plan(tftest.Changes).Contains(t, titleOutlives)
+}
+
+func TestStorageLimit_DataSourceAgreesWithResources(t *testing.T) {
+	t.Parallel()
+	w := tftest.WithProvider(t, withQuota(smallDisks(t, map[string]int64{"old": 222 << 20}), "kafka", 900<<20, ""))
+	const config = `config = { "retention.bytes" = 73400320, "segment.bytes" = 4194304, "segment.index.bytes" = 1024 }`
+	const numbers = `Topic "new" needs 666.3 MiB, but only 99.0 MiB is available`
+
+	w.ExpectError(topic("new", 3, config), titleLimit, numbers, `"old" 666.0 MiB`)
+	w.ExpectError(dataBlock("enforce = true\nplanned_topics = { new = { partitions = 3, "+config+" } }"),
+		titleLimit, numbers)
+
+	w.Converge(dataBlock(""))
+	w.ExpectState("data.kafkastorage_reserved_storage.all", map[string]string{
+		"live_bytes": "0", "available_bytes": fmt.Sprint(765 << 20),
+		"unreserved_bytes": fmt.Sprint(666 << 20), "headroom_bytes": fmt.Sprint(99 << 20),
+		"live_partitions": "1", "peak_partitions": "1", "peak_replicas_per_broker": "1",
+		"summary": `"0 B reserved, 0 B after this plan, plus 666.0 MiB beyond reservations, limit 765.0 MiB, ` +
+			`99.0 MiB left"`,
+	})
+}
+
+func TestStorageLimit_WarnsOnceIfSizesCannotBeRead(t *testing.T) {
+	t.Parallel()
+	permissions := kafkatest.RightsOn("*", "Describe", "DescribeConfigs", "Create", "AlterConfigs")
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
+		Rights: append(permissions, kafkatest.Right{Operation: "DescribeConfigs"}),
+	})
+	w := tftest.WithProvider(t, withQuota(fake, "kafka", 1<<40, ""))
+
+	w.Write(topic("a", 1, gibibyte) + topic("b", 1, gibibyte))
+	got := w.Plan(tftest.Changes)
+	got.Contains(t, "Warning: "+titleNoDisks, "--operation Describe --cluster")
+	got.Omits(t, "similar warning")
+	w.Converge(topic("a", 1, gibibyte) + dataBlock(""))
+}
+
+func TestPartitionLimits_SumOverThePlan(t *testing.T) {
+	t.Parallel()
+	const title = "Partition limit exceeded"
+	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
+	w := tftest.WithProvider(t,
+		providerBlock(fake.Bootstrap(), "platform = \"event_streams\"\nstorage_quota { max_partitions = 10 }"))
+
+	w.ExpectError(topic("a", 6, "")+topic("b", 6, ""), title, "12 in total", "partitions = 4")
+	w.Converge(topic("a", 6, "") + topic("b", 4, ""))
+
+	w.Header = plainKafka(fake)
+	for _, variable := range []string{"KAFKASTORAGE_MAX_PARTITIONS", "KAFKASTORAGE_MAX_REPLICAS_PER_BROKER"} {
+		w.Env[variable] = "9"
+		w.ExpectError(topic("a", 7, ""), title) // the deletion frees nothing in the same plan
+		w.Write(topic("a", 6, gibibyte))
+		w.Plan(tftest.Changes)
+		delete(w.Env, variable)
+	}
+}

@@ -1,0 +1,85 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit
+
+import (
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+)
+
+// Change is what one resource plans for a topic.
+type Change struct {
+	Topic string
+	// States are those that the topic can pass through during apply. An unchanged resource has none.
+	States []plan.State
+	// DeclaredRate is throughput_bytes_per_second, or 0.
+	DeclaredRate int64
+	// KeepsSettings is set if the topic resource is unchanged, so that its rate applies to the current settings.
+	KeepsSettings bool
+	// RaisesRate is set if the declared rate is higher than in the prior state.
+	RaisesRate bool
+	// Replaces is set if an existing topic is deleted and created again.
+	Replaces bool
+}
+
+// ChangeOf describes a change of the topic resource. tiers is nil unless its tiered storage has planned one too.
+func ChangeOf(cluster *plan.Cluster, change plan.Change, tiers *plan.Tiers) Change {
+	name, rate := change.After.Name, change.After.BytesPerSecond
+	_, exists := cluster.Topics[name]
+	result := Change{
+		Topic: name, DeclaredRate: rate, KeepsSettings: change.Empty(),
+		RaisesRate: change.Before != nil && rate > change.Before.BytesPerSecond,
+		Replaces:   change.Before == nil && exists,
+	}
+	if !result.KeepsSettings {
+		result.States, _ = cluster.States(name, &change, tiers)
+	}
+	return result
+}
+
+// merge combines the changes of a topic's two resources, or the two calls of a replacement.
+func (c Change) merge(other Change) Change {
+	return Change{
+		Topic:         other.Topic,
+		States:        slices.Concat(c.States, other.States),
+		DeclaredRate:  max(c.DeclaredRate, other.DeclaredRate),
+		KeepsSettings: c.KeepsSettings || other.KeepsSettings,
+		RaisesRate:    c.RaisesRate || other.RaisesRate,
+		Replaces:      c.Replaces || other.Replaces,
+	}
+}
+
+// AsksForStorage reports whether the change creates a topic, raises its retention or adds replicas.
+func (c Change) AsksForStorage(cluster *plan.Cluster) bool {
+	live, exists := cluster.Topics[c.Topic]
+	return slices.ContainsFunc(c.States, func(state plan.State) bool {
+		return !exists || boundsOf(state).allowsMoreThan(boundsOf(live))
+	})
+}
+
+// NeedsCheck reports whether the change can cause a diagnostic by itself. It looks at settings only, so that plans
+// without such a change never read the disks.
+func (c Change) NeedsCheck(cluster *plan.Cluster) bool {
+	if c.RaisesRate || c.Replaces || c.AsksForStorage(cluster) {
+		return true
+	}
+
+	live := cluster.Topics[c.Topic]
+	return slices.ContainsFunc(c.States, func(state plan.State) bool {
+		before, wasBounded := reserve(cluster, live).Bounded()
+		after, isBounded := reserve(cluster, state).Bounded()
+		return after > before || isBounded != wasBounded || boundsOf(state).rollsLaterThan(boundsOf(live))
+	})
+}
+
+// reserve applies the reserved-size rule. A topic whose settings cannot be parsed is unbounded.
+func reserve(c *plan.Cluster, state plan.State) reservation.Amount {
+	reserved, err := c.Reserve(state)
+	if err != nil {
+		return reservation.Unbounded
+	}
+	return reserved.Amount()
+}

@@ -1,0 +1,317 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit_test
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+)
+
+type scenario struct {
+	name     string
+	cluster  *fixture
+	settings quota.Settings
+	changes  []storagelimit.Change
+	want     string
+	says     string
+}
+
+func scenarios() []scenario {
+	var all []scenario
+	add := func(name string, f *fixture, s quota.Settings, want, says string, changes ...storagelimit.Change) {
+		all = append(all, scenario{name, f, s, changes, want, says})
+	}
+	compacted := func(partitions int64) plan.State {
+		return topic(partitions, 1, day, unlimited, "cleanup.policy=compact")
+	}
+
+	// An unbounded topic stores 666 MiB, which leaves 99 MiB.
+	filled := small().with("old", timed(7), 222*mib, hour)
+	add("unbounded topics count", filled, reserved, rejected, "only 99.0 MiB", change("new", sized(3, 3, 70), 0))
+	add("equality passes", filled, reserved, passes, "", change("new", sized(3, 3, 7), 0))
+	add("a first size limit passes", filled, reserved, passes, "", change("old", sized(3, 1, 100), 0))
+	add("a large first size limit warns", filled, reserved, "warning: New size limit exceeds the available storage", "",
+		change("old", sized(3, 1, 900), 0))
+	add("longer at an unknown rate", filled, reserved, unknown, "span a day", change("old", timed(9), 0))
+	add("new without a size limit", filled, reserved, unbounded, `"30408704"`, change("new", timed(1), 0))
+	add("unbounded gains partitions", filled, reserved, unbounded, "then deletes",
+		change("old", topic(6, 1, 7*day, unlimited), 0))
+	for _, platform := range []reservation.Platform{reservation.EventStreams, reservation.MSKExpress} {
+		f := small().with("old", timed(7), 222*mib, 2*day).edit(func(f *fixture) { f.Platform = platform })
+		add("only reservations on "+string(platform), f, reserved, passes, "",
+			change("new", sized(1, 1, 761), 0), change("old", timed(700), 9999))
+	}
+
+	large := quota.Settings{CapacityBytes: 30 * gib, LimitPercent: 100, Enforcement: quota.Error}
+	add("compacted topics count what they store", newFixture(3, 10*gib).with("keys", compacted(3), 9*gib, day), large,
+		rejected, "only 3221225472 bytes", change("new", sized(3, 1, 1024), 0))
+
+	// Each topic is written at 10 MiB a day.
+	two := func(days int64) *fixture {
+		return small().with("a", timed(days), 10*mib, 3*day).with("b", timed(3), 10*mib, 3*day)
+	}
+	for _, s := range []quota.Settings{reserved, measured} {
+		add("longer retention fits", two(3), s, passes, "", change("b", timed(50), 0))
+		add("longer retention does not", two(3), s, rejected, `"retention.ms"`, change("b", timed(5000), 0))
+		add("both in one plan", two(3), s, rejected, "", change("a", timed(50), 0), change("b", timed(50), 0))
+		add("the second of two plans", two(50), s, rejected, "", change("b", timed(50), 0))
+		add("shrinking over the limit", two(5000), s, passes, "", change("a", timed(400), 0), unchanged("b", 1<<30))
+	}
+	add("a low declared rate hides nothing", two(3), measured, rejected, "", change("b", timed(5000), 1))
+	add("unknown rates ignore projections", two(5000), measured, passes, "", change("new", timed(1), 0))
+	add("more partitions only warn", two(5000), measured, warned, "", change("b", topic(6, 1, 3*day, unlimited), 0))
+	add("growth inside a reservation over the limit", small().with("a", sized(3, 1, 900), 10*mib, 3*day), reserved,
+		rejected, "", change("a", topic(3, 1, 500*day, 900*mib), 0))
+
+	// 850 B/s for 7 days are 490 MiB.
+	empty := small().with("a", timed(7), 0, 0)
+	raised := storagelimit.Change{Topic: "a", DeclaredRate: 85_000_000, KeepsSettings: true, RaisesRate: true}
+	add("declared rates count", empty, measured, rejected, `Topic "b" needs 496.2 MiB`,
+		change("b", timed(7), 850), unchanged("a", 850))
+	add("a higher rate only warns", empty, measured, warned, `Topic "a"`, raised)
+	add("a rate declared beside tiered storage", empty, measured, rejected, `Topic "a"`,
+		change("a", timed(14), 0), unchanged("a", 850))
+	add("nothing to compare with", empty, measured, unknown, "No topic has data", change("b", timed(7), 0))
+
+	busy := func(mebibytes int64) *fixture { return small().with("old", timed(7), mebibytes*mib, hour) }
+	add("allowance", busy(270), measured, aboveLimit, "", change("new", timed(7), 0))
+	add("allowance and estimate round alike", newFixture(3, 1001).with("old", timed(7), 900, hour), measured, aboveLimit,
+		"", change("new", timed(7), 0))
+	add("allowance used up", busy(270), measured, rejected, "", change("a", timed(7), 0), change("b", timed(7), 0))
+	add("no allowance at 95 %", busy(285), measured, rejected, "", change("new", timed(7), 0))
+
+	onePartition := topic(1, 1, 7*day, unlimited)
+	add("a partition larger than a disk", small(), reserved, rejected, "partitions = 3 and",
+		change("new", sized(1, 1, 500), 0))
+	add("a rate too high for a disk", small(), measured, rejected, "partitions = 3,", change("new", onePartition, 850))
+	add("a size limit larger than a disk", busy(1), measured, unknown, "larger than any disk",
+		change("new", sized(1, 1, 500), 0))
+	add("autoscaling", small(), large, passes, "", change("new", sized(1, 1, 500), 0))
+	add("four large partitions on three disks", small(), reserved, rejected, "no placement",
+		change("a", sized(2, 1, 160), 0), change("b", sized(2, 1, 170), 0))
+	add("two that may share a disk", small(), reserved, lucky, "",
+		change("a", sized(1, 1, 160), 0), change("b", sized(1, 1, 170), 0))
+
+	uneven := small().with("hot", sized(1, 1, 246), 0, 0).with("a", sized(1, 1, 6), 0, 0)
+	add("existing placement", uneven, reserved, rejected, "on broker 0", change("a", sized(1, 1, 47), 0))
+	add("a disk may fill exactly", uneven, reserved, passes, "", change("a", sized(1, 1, 46), 0))
+	add("a replica on every broker", uneven, reserved, rejected, "on broker 0", change("new", sized(1, 3, 37), 0))
+	add("a broker to avoid", uneven, reserved, lucky, "broker 0", change("new", sized(1, 2, 37), 0))
+	add("new replicas avoid their own broker", uneven, reserved, passes, "", change("hot", sized(1, 2, 246), 0))
+	add("a full log directory", newFixture(1, 100*mib, 100*mib).with("a", sized(1, 1, 88), 89*mib, hour), measured,
+		rejected, `"/data/0" of broker 0`, change("a", sized(1, 1, 140), 0))
+
+	var many []storagelimit.Change
+	for i := range 100 {
+		many = append(many, change(fmt.Sprint(i), sized(1, 1, 1), 0))
+	}
+	add("many small topics spread out", small(), reserved, passes, "", many...)
+
+	partitions := quota.Settings{MaxPartitions: 10, Enforcement: quota.Error}
+	replicas := quota.Settings{MaxReplicasPerBroker: 10, Enforcement: quota.Error}
+	counted := func() *fixture {
+		return small().with("a", sized(3, 3, 1), 0, 0).with("__consumer_offsets", compacted(6), 0, 0)
+	}
+	add("partitions at the limit", counted(), partitions, passes, "", change("b", sized(7, 3, 1), 0))
+	add("partitions add up", counted(), partitions, tooMany, "11 in total",
+		change("b", sized(4, 3, 1), 0), change("c", sized(4, 3, 1), 0))
+	add("partitions of other teams", counted().edit(func(f *fixture) { f.TopicPrefix = "b" }), partitions, passes, "",
+		change("b", sized(10, 1, 1), 0), change("c", sized(9, 1, 1), 0))
+	add("replicas at the limit", counted(), replicas, passes, "", change("b", sized(5, 3, 1), 0))
+	add("replicas of all topics", counted().edit(func(f *fixture) { f.TopicPrefix = "x" }), replicas, tooMany,
+		"partitions = 7", change("b", sized(8, 2, 1), 0))
+	add("a higher replication factor", small().with("a", sized(12, 2, 1), 0, 0), replicas, tooMany, "at least 12",
+		change("a", sized(12, 3, 1), 0))
+	add("a full broker", small().with("a", sized(28, 1, 1), 0, 0), replicas,
+		"warning: Broker may exceed the partition limit", "broker 0", change("b", sized(1, 1, 1), 0))
+	for _, s := range []quota.Settings{partitions, replicas} {
+		add("no new partitions over the limit", small().with("a", sized(12, 3, 1), 0, 0), s, passes, "",
+			change("a", sized(12, 3, 9), 0))
+	}
+
+	replaced := change("a", sized(3, 1, 900), 0)
+	replaced.Replaces = true
+	add("replaced over the limit", small().with("a", sized(3, 1, 900), 0, 0), reserved,
+		"warning: Replaced topic may not be created again", "", replaced)
+
+	purged := small().with("a", topic(3, 1, 400*day, unlimited), 3*mib, 2*day).edit(func(f *fixture) {
+		f.Offsets["a"] = slices.Repeat([]quota.Offsets{{Start: 55, LocalStart: 55, Recent: 55, End: 60, RecentAgeMs: 2 * day}}, 3)
+	})
+	add("an ambiguous rate", purged, measured, unknown, "lower rate only", change("b", timed(1), 100))
+	return all
+}
+
+func TestCheck_VerdictInEitherOrder(t *testing.T) {
+	t.Parallel()
+	for _, s := range scenarios() {
+		for range 2 {
+			ledger, problems := s.cluster.plan(s.settings, s.changes...)
+			if got, detail := verdict(problems); got != s.want || !strings.Contains(detail, s.says) {
+				t.Errorf("%s: %q, want %q with %q:\n%s", s.name, got, s.want, s.says, detail)
+			}
+			if review := storagelimit.NewReview(ledger, nil); s.want == rejected && (!review.Exceeded || review.Headroom > 0) {
+				t.Errorf("%s: the review disagrees: %s", s.name, review.Summary())
+			}
+			slices.Reverse(s.changes)
+		}
+
+		needsCheck := func(c storagelimit.Change) bool { return c.NeedsCheck(&s.cluster.Cluster) }
+		if s.want != passes && !slices.ContainsFunc(s.changes, needsCheck) {
+			t.Errorf("%s: the provider would not open the ledger", s.name)
+		}
+	}
+}
+
+func TestCheck_WarnEnforcementNeverFails(t *testing.T) {
+	t.Parallel()
+	for _, s := range scenarios() {
+		s.settings.Enforcement = quota.Warn
+		_, problems := s.cluster.plan(s.settings, s.changes...)
+
+		got, _ := verdict(problems)
+		if strings.HasPrefix(got, "error") || (got == passes) != (s.want == passes) ||
+			strings.Contains(fmt.Sprint(problems), "To apply anyway") {
+			t.Errorf("%s: %+v", s.name, problems)
+		}
+	}
+}
+
+func TestCheck_SuggestionsPassAndLoseNothing(t *testing.T) {
+	t.Parallel()
+	assignment, tried := regexp.MustCompile(`"?([a-z.]+)"? = "?(\d+)`), 0
+	for _, s := range scenarios() {
+		_, problems := s.cluster.plan(s.settings, s.changes...)
+		_, detail := verdict(problems)
+		line := regexp.MustCompile(`To fit, set .*`).FindString(detail)
+		if line == "" || len(s.changes) > 1 || s.want != rejected && s.want != tooMany {
+			continue
+		}
+
+		for option := range strings.SplitSeq(line, ", or ") {
+			name, state := s.changes[0].Topic, s.changes[0].States[0]
+			for _, match := range assignment.FindAllStringSubmatch(option, -1) {
+				if match[1] == "partitions" {
+					state.Partitions, _ = strconv.ParseInt(match[2], 10, 64)
+				} else {
+					state.Settings = topicconfig.Settings{match[1]: match[2]}.Over(state.Settings)
+				}
+			}
+
+			tried++
+			_, problems := s.cluster.plan(s.settings, change(name, state, s.changes[0].DeclaredRate))
+			got, _ := verdict(problems)
+			if _, loses := s.cluster.Loss(name, state); loses || strings.HasPrefix(got, "error") {
+				t.Errorf("%s: %s: loses records: %t, %+v", s.name, option, loses, problems)
+			}
+		}
+	}
+	if tried < 10 {
+		t.Errorf("only %d suggestions", tried)
+	}
+}
+
+func TestCheck_OneFullMessage(t *testing.T) {
+	t.Parallel()
+	tiered := topic(3, 1, day, gib, "remote.storage.enable=true")
+	changes := []storagelimit.Change{change("first", tiered, 0), change("second", tiered, 0), unchanged("a", 1)}
+
+	_, problems := small().plan(reserved, changes...)
+	if len(problems) != 2 || !strings.Contains(problems[0].Detail, `"local.retention.bytes" = "`) ||
+		strings.Contains(problems[1].Detail, "\n") || !strings.Contains(problems[1].Detail, `"first"`) {
+		t.Errorf("errors: %+v", problems)
+	}
+
+	warn := reserved
+	warn.Enforcement = quota.Warn
+	if _, problems := small().plan(warn, changes...); len(problems) != 1 {
+		t.Errorf("warnings: %+v", problems)
+	}
+}
+
+func TestCheck_OnlyReservationsStopAnApply(t *testing.T) {
+	t.Parallel()
+	f := small().with("old", timed(7), 222*mib, hour)
+	for _, test := range []struct {
+		settings quota.Settings
+		planned  plan.State
+		want     string
+	}{
+		{measured, timed(7), warned},
+		{reserved, sized(3, 3, 70), warned},
+		{reserved, sized(1, 1, 90), warned},
+		{reserved, sized(3, 3, 82), rejected},
+	} {
+		ledger := storagelimit.NewLedger(&f.Cluster, test.settings, &f.Measurements)
+		checker := storagelimit.NewChecker(ledger, quota.Error)
+		checker.AfterFirstWrite = true
+
+		ledger.Add(change("new", test.planned, 850))
+		if got, detail := verdict(checker.Check("new")); got != test.want {
+			t.Errorf("%v: %q, want %q: %s", test.planned.Own, got, test.want, detail)
+		}
+	}
+}
+
+func TestCheckTrend(t *testing.T) {
+	t.Parallel()
+	const perDay = 86_400_000
+	for _, test := range []struct {
+		ms, free int64
+		says     string
+	}{
+		{unlimited, 10 * perDay, "within 10 days"},
+		{unlimited, 10*perDay + 1, "within 11 days"},
+		{unlimited, 366 * perDay, "[]"},
+		{5 * day, 3 * perDay, "within 3 days"},
+		{5 * day, 5 * perDay, "[]"},
+	} {
+		ledger, _ := newFixture(1, perDay+test.free).with("t", topic(1, 1, test.ms, unlimited), perDay, day).plan(measured)
+		if got := fmt.Sprint(storagelimit.CheckTrend(ledger)); !strings.Contains(got, test.says) {
+			t.Errorf("%+v: %s", test, got)
+		}
+	}
+}
+
+func TestMessages_StorageLimit(t *testing.T) {
+	t.Parallel()
+	var all []problem.Problem
+	for _, s := range scenarios() {
+		_, problems := s.cluster.plan(s.settings, s.changes...)
+		all = append(all, problems...)
+	}
+
+	f := small().with("orders", timed(500), 10*mib, day)
+	ledger, _ := f.plan(measured)
+	all = slices.Concat(all, storagelimit.CheckTrend(ledger),
+		storagelimit.CheckVisibility(&f.Cluster, "", false, nil, quota.Error),
+		storagelimit.CheckVisibility(&f.Cluster, "", true, map[string]error{"orders": errors.New("denied")}, quota.Warn),
+		storagelimit.CheckCapacity(&f.Cluster, storagelimit.Limit{Bytes: gib}, f.Disks),
+		storagelimit.CheckOffline(quota.Disks{Offline: f.Disks.Dirs}))
+
+	clear(f.Offsets)
+	ledger, _ = f.plan(measured)
+	all = append(all, storagelimit.CheckUnprojected(ledger)...)
+
+	clear(f.Topics)
+	ledger, _ = f.plan(measured)
+	all = append(all, storagelimit.CheckUnprojected(ledger)...)
+
+	f.TopicPrefix, f.Platform = "payments.", reservation.EventStreams
+	all = slices.Concat(all, storagelimit.CheckCovered(&f.Cluster, "orders"), storagelimit.CheckCovered(&f.Cluster, "__metrics"),
+		storagelimit.CheckCapacity(&f.Cluster, storagelimit.Limit{}, quota.Disks{}))
+	kafkatest.Messages(t, "Storage limit", all)
+}

@@ -1,0 +1,170 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+)
+
+const (
+	mib, gib  int64 = 1 << 20, 1 << 30
+	hour, day int64 = 3_600_000, 24 * 3_600_000
+	unlimited int64 = -1
+)
+
+const (
+	rejected   = "error: Storage limit exceeded"
+	warned     = "warning: Storage limit exceeded"
+	unbounded  = "error: Topic has no size limit"
+	tooMany    = "error: Partition limit exceeded"
+	unknown    = "warning: Topic growth is unknown"
+	lucky      = "warning: Plan fits only with favorable replica placement"
+	aboveLimit = "warning: Storage is above the limit"
+	passes     = ""
+)
+
+var (
+	reserved = quota.Settings{CapacityBytes: 900 * mib, LimitPercent: 85, Enforcement: quota.Error}
+	measured = quota.Settings{Accounting: quota.Measured, LimitPercent: 85, Enforcement: quota.Error}
+)
+
+// topic has segments of 4 MiB and no index files.
+func topic(partitions, replicas, ms, bytes int64, settings ...string) plan.State {
+	own := topicconfig.Settings{
+		"retention.ms": fmt.Sprint(ms), "retention.bytes": fmt.Sprint(bytes),
+		"segment.bytes": fmt.Sprint(4 * mib), "segment.index.bytes": "0",
+	}
+	for _, setting := range settings {
+		key, value, _ := strings.Cut(setting, "=")
+		own[key] = value
+	}
+	return plan.State{
+		Partitions: partitions, ReplicationFactor: replicas, Own: own, Settings: own.Over(topicconfig.KafkaDefaults()),
+	}
+}
+
+func timed(days int64) plan.State { return topic(3, 1, days*day, unlimited) }
+
+func sized(partitions, replicas, mebibytes int64) plan.State {
+	return topic(partitions, replicas, 7*day, mebibytes*mib)
+}
+
+func change(name string, state plan.State, declared int64) storagelimit.Change {
+	return storagelimit.Change{Topic: name, States: []plan.State{state}, DeclaredRate: declared}
+}
+
+func unchanged(name string, declared int64) storagelimit.Change {
+	return storagelimit.Change{Topic: name, DeclaredRate: declared, KeepsSettings: true}
+}
+
+// fixture is a cluster with its measurements.
+type fixture struct {
+	plan.Cluster
+	storagelimit.Measurements
+}
+
+// newFixture gives each broker log directories of the given sizes.
+func newFixture(brokers int64, dirs ...int64) *fixture {
+	f := &fixture{}
+	f.Platform, f.Topics, f.NewTopic.Settings = reservation.Kafka, map[string]plan.State{}, topicconfig.KafkaDefaults()
+	f.Disks = quota.Disks{Brokers: map[int64]quota.Disk{}, Topics: map[string]quota.Stored{}}
+	f.Offsets = map[string][]quota.Offsets{}
+
+	for broker := range brokers {
+		f.BrokerIDs = append(f.BrokerIDs, broker)
+		for i, size := range dirs {
+			f.Disks.Brokers[broker] = quota.Disk{TotalBytes: f.Disks.Brokers[broker].TotalBytes + size}
+			f.Disks.Dirs = append(f.Disks.Dirs, quota.LogDir{
+				Broker: broker, Path: fmt.Sprint("/data/", i), Disk: quota.Disk{TotalBytes: size},
+				Replicas: map[quota.Partition]int64{},
+			})
+		}
+	}
+	return f
+}
+
+// small has three disks of 300 MiB, so the limit is 765 MiB.
+func small() *fixture { return newFixture(3, 300*mib) }
+
+// with adds a topic, placed round-robin. Each partition stores bytes, whose records span the given time.
+func (f *fixture) with(name string, state plan.State, bytes, spanMs int64) *fixture {
+	f.Topics[name] = state
+	for id := range state.Partitions {
+		var dirs []int
+		for replica := range state.ReplicationFactor {
+			dirs = append(dirs, int(id+replica)%len(f.BrokerIDs)*len(f.Disks.Dirs)/len(f.BrokerIDs))
+		}
+		f.addPartition(name, dirs, bytes, quota.Offsets{End: bytes, RecentAgeMs: spanMs})
+	}
+	return f
+}
+
+func (f *fixture) addPartition(name string, dirs []int, bytes int64, offsets quota.Offsets) {
+	state, stored := f.Topics[name], f.Disks.Topics[name]
+	id := int32(len(state.Assignments))
+
+	var brokers []int64
+	for _, i := range dirs {
+		dir := &f.Disks.Dirs[i]
+		dir.Replicas[quota.Partition{Topic: name, ID: id}] = bytes
+		dir.UsedBytes += bytes
+
+		broker := f.Disks.Brokers[dir.Broker]
+		broker.UsedBytes += bytes
+		f.Disks.Brokers[dir.Broker], brokers = broker, append(brokers, dir.Broker)
+	}
+
+	if stored.Partitions == nil {
+		stored.Partitions = map[int32]int64{}
+	}
+	stored.Partitions[id], stored.Replicas = bytes, int64(len(dirs))
+	stored.ReplicaBytes += bytes
+	state.Assignments = append(state.Assignments, brokers)
+	f.Topics[name], f.Disks.Topics[name], f.Offsets[name] = state, stored, append(f.Offsets[name], offsets)
+}
+
+func (f *fixture) edit(edit func(*fixture)) *fixture {
+	edit(f)
+	return f
+}
+
+// plan books and checks changes in the given order.
+func (f *fixture) plan(
+	settings quota.Settings, changes ...storagelimit.Change,
+) (*storagelimit.Ledger, []problem.Problem) {
+	measurements := &f.Measurements
+	if !f.Platform.Measures() || !settings.LimitsStorage() {
+		measurements = nil
+	}
+
+	ledger := storagelimit.NewLedger(&f.Cluster, settings, measurements)
+	checker := storagelimit.NewChecker(ledger, settings.Enforcement)
+
+	var problems []problem.Problem
+	for _, change := range changes {
+		ledger.Add(change)
+		problems = append(problems, checker.Check(change.Topic)...)
+	}
+	return ledger, problems
+}
+
+// verdict is the first error, or else the first warning.
+func verdict(problems []problem.Problem) (verdict, detail string) {
+	if i := slices.IndexFunc(problems, func(p problem.Problem) bool { return p.Severity == problem.Error }); i >= 0 {
+		return "error: " + problems[i].Title, problems[i].Detail
+	}
+	if len(problems) > 0 {
+		return "warning: " + problems[0].Title, problems[0].Detail
+	}
+	return passes, ""
+}

@@ -1,0 +1,126 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit_test
+
+import (
+	"fmt"
+	"math"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+)
+
+// reserving is a topic that reserves exactly this many bytes in each partition.
+func reserving(partitions, bytes int64) plan.State {
+	return topic(partitions, 1, day, max(bytes-1, unlimited), "segment.bytes=1")
+}
+
+func eventStreams(topics map[string]plan.State) *fixture {
+	return small().edit(func(f *fixture) { f.Platform, f.Topics = reservation.EventStreams, topics })
+}
+
+func capacity(bytes, percent int64) quota.Settings {
+	return quota.Settings{CapacityBytes: bytes, LimitPercent: percent, Enforcement: quota.Error}
+}
+
+func TestLedger_NinetyPercentRule(t *testing.T) {
+	t.Parallel()
+	const defaultTopic, smallestInstance = 1673527296, 2048 * gib
+	for _, test := range []struct {
+		capacity, live, planned int64
+		percent, want           string
+	}{
+		{smallestInstance, 1181 * defaultTopic, defaultTopic, "89.95", passes},
+		{smallestInstance, 1182 * defaultTopic, defaultTopic, "90.03", rejected},
+		{smallestInstance, 1182 * defaultTopic, 243269632, "89.96", passes},
+		{smallestInstance, 1, 1979120929995, "89.99", passes}, // the limit is rounded down
+		{smallestInstance, 1, 1979120929996, "90.00", rejected},
+		{16735272960, 1, 15061745663, "90.00", passes},
+		{16735272960, 1, 15061745664, "90.00", rejected},
+		{math.MaxInt64, math.MaxInt64, math.MaxInt64, "200.00", rejected}, // the sum must not overflow
+	} {
+		ledger, problems := eventStreams(map[string]plan.State{"live": reserving(1, test.live)}).
+			plan(capacity(test.capacity, 90), change("new", reserving(1, test.planned), 0))
+
+		_, peak, _ := ledger.Totals()
+		got, _ := verdict(problems)
+		if percent := storagelimit.Percent(peak, test.capacity, 2); got != test.want || percent != test.percent {
+			t.Errorf("%+v: %q at %s %%", test, got, percent)
+		}
+	}
+}
+
+func TestLedger_CountsAllReplicasOfAReassignment(t *testing.T) {
+	t.Parallel()
+	state := sized(1, 2, 6)
+	state.MostReplicas = 4
+
+	ledger, _ := small().with("t", state, 0, 0).plan(reserved)
+	if current, _, _ := ledger.Totals(); current.Int64() != 40*mib {
+		t.Errorf("%s bytes are reserved", current)
+	}
+}
+
+// A size of 0 stands for a topic without a size limit.
+func TestLedger_EventStreamsFollowsTheReservedSizeRule(t *testing.T) {
+	t.Parallel()
+	rapid.Check(t, func(t *rapid.T) {
+		sizes := rapid.MapOf(rapid.StringMatching("[a-h]"), rapid.Int64Range(0, 50))
+		live, planned, limit := sizes.Draw(t, "live"), sizes.Draw(t, "planned"), rapid.Int64Range(1, 300).Draw(t, "limit")
+
+		var peak int64
+		topics := map[string]plan.State{}
+		for name, bytes := range live {
+			topics[name], peak = reserving(1, bytes), peak+bytes
+		}
+
+		var changes []storagelimit.Change
+		var grows, becomesUnbounded bool
+		for name, bytes := range planned {
+			changes = append(changes, change(name, reserving(1, bytes), 0))
+			if before, exists := live[name]; !exists || before > 0 {
+				becomesUnbounded, grows = becomesUnbounded || bytes == 0, grows || bytes > before
+				peak += max(0, bytes-before)
+			}
+		}
+
+		_, problems := eventStreams(topics).plan(capacity(limit, 100), changes...)
+		if got, _ := verdict(problems); strings.HasPrefix(got, "error") != (becomesUnbounded || grows && peak > limit) {
+			t.Fatalf("%q at a peak of %d", got, peak)
+		}
+	})
+}
+
+func TestLedger_TopicAndTieredStorageInEitherOrder(t *testing.T) {
+	t.Parallel()
+	rapid.Check(t, func(t *rapid.T) {
+		size := func(name string) int64 { return rapid.Int64Range(0, 20).Draw(t, name) }
+		f := small().with("t", sized(3, 2, size("live")), 0, 0)
+
+		before := f.Held("t", func(string) bool { return true })
+		after := *before
+		after.Partitions, after.Settings = 3+size("partitions"), sized(3, 2, size("planned")).Own
+		topic := f.Diff(before, after)
+		tiers := plan.Tiers{Settings: topicconfig.Change{Set: topicconfig.Settings{
+			"remote.storage.enable": "true", "local.retention.bytes": fmt.Sprint(size("local") * mib),
+		}}}
+		tiered := func(topic *plan.Change) storagelimit.Change {
+			_, states := f.States("t", topic, &tiers)
+			return storagelimit.Change{Topic: "t", States: states}
+		}
+
+		topicFirst, _ := f.plan(reserved, storagelimit.ChangeOf(&f.Cluster, topic, nil), tiered(&topic))
+		tiersFirst, _ := f.plan(reserved, tiered(nil), storagelimit.ChangeOf(&f.Cluster, topic, &tiers))
+		if a, b := topicFirst.GrowthOf("t"), tiersFirst.GrowthOf("t"); a != b {
+			t.Fatalf("topic first %+v, tiered storage first %+v", a, b)
+		}
+	})
+}

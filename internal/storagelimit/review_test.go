@@ -1,0 +1,107 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+)
+
+// review plans reservations in GiB beside "live", which reserves 100 GiB. 0 is no size limit.
+func review(settings quota.Settings, planned map[string]int64) storagelimit.Review {
+	live := map[string]plan.State{"live": reserving(1, 100*gib)}
+	if _, ok := planned["free"]; ok {
+		live["free"] = reserving(1, 0)
+	}
+
+	var changes []storagelimit.Change
+	for name, gibibytes := range planned {
+		changes = append(changes, change(name, reserving(1, gibibytes*gib), 0))
+	}
+	ledger, _ := eventStreams(live).plan(settings, changes...)
+	return storagelimit.NewReview(ledger, nil)
+}
+
+func TestReview_Summary(t *testing.T) {
+	t.Parallel()
+	for want, planned := range map[string]map[string]int64{
+		"100.0 GiB after this plan, limit 180.0 GiB, 80.0 GiB left":         nil,
+		"180.0 GiB after this plan, limit 180.0 GiB, 0 B left":              {"new": 80},
+		"150.0 GiB after this plan, limit 180.0 GiB, 30.0 GiB left":         {"free": 50},
+		"181.0 GiB after this plan, over the limit of 180.0 GiB by 1.0 GiB": {"new": 81},
+		"60.0 GiB after this plan (up to 120.0 GiB during apply), limit 180.0 GiB, 60.0 GiB left": {
+			"live": 40, "new": 20,
+		},
+		"90.0 GiB after this plan (up to 150.0 GiB during apply), limit 180.0 GiB, 30.0 GiB left": {
+			"live": 40, "free": 50,
+		},
+	} {
+		if got := review(capacity(200*gib, 90), planned).Summary(); got != "100.0 GiB reserved, "+want {
+			t.Errorf("%s, want %s", got, want)
+		}
+	}
+
+	const want = "100.0 GiB reserved, 100.0 GiB after this plan, no limit; not counted: 1 topic without a size limit; " +
+		"2 of 9 partitions"
+	if got := review(quota.Settings{MaxPartitions: 9}, map[string]int64{"new": 0}).Summary(); got != want {
+		t.Error(got)
+	}
+}
+
+func TestReview_HeadroomIsExactlyWhatPasses(t *testing.T) {
+	t.Parallel()
+	f := small().with("old", timed(21), 30*mib, 3*day)
+	for _, settings := range []quota.Settings{reserved, measured} {
+		ledger, _ := f.plan(settings)
+		headroom := storagelimit.NewReview(ledger, nil).Headroom
+
+		for extra, want := range []string{passes, rejected} {
+			_, problems := f.plan(settings, change("new", reserving(3, headroom/3+int64(extra)), gib))
+			if got, detail := verdict(problems); got != want {
+				t.Errorf("%d bytes beyond %d: %q %s", extra, headroom, got, detail)
+			}
+		}
+	}
+}
+
+func TestReview_ReportShowsTheTenLargest(t *testing.T) {
+	t.Parallel()
+	planned := map[string]int64{"endless": 0, "live": 101, "free": 50}
+	for i := int64(2); i < 99; i++ {
+		planned[fmt.Sprintf("t%02d", i)] = i / 2
+	}
+
+	r := review(capacity(4000*gib, 90), planned)
+	want := "**" + r.Summary() + `**
+
+| | size | of the limit |
+|---|--:|--:|
+| reserved now | 100.0 GiB | 2.7 % |
+| with this plan | 2.4 TiB | 70.8 % |
+| limit (90 % of 3.9 TiB) | 3.5 TiB | 100.0 % |
+
+| topic | adds |
+|---|--:|
+| ` + "`endless`" + ` | no size limit |
+| ` + "`free`" + ` | 50.0 GiB |
+| ` + "`t98`" + ` | 49.0 GiB |
+| ` + "`t96`" + ` | 48.0 GiB |
+| ` + "`t97`" + ` | 48.0 GiB |
+| ` + "`t94`" + ` | 47.0 GiB |
+| ` + "`t95`" + ` | 47.0 GiB |
+| ` + "`t92`" + ` | 46.0 GiB |
+| ` + "`t93`" + ` | 46.0 GiB |
+| ` + "`t90`" + ` | 45.0 GiB |
+| and 90 more | |
+`
+	if diff := cmp.Diff(want, r.Report()); diff != "" {
+		t.Error(diff)
+	}
+}
