@@ -95,19 +95,29 @@ func observe(
 	if _, err := admin.CreateTopic(ctx, 1, 1, configs, topic); err != nil {
 		t.Fatal(err)
 	}
+
+	// The rate varies on a busy machine, so it is averaged over exactly the records that determine when the first
+	// segment expires: those in it and, with size-based retention, those that must follow it.
+	const recordBytes = 100_000
+	decisiveBytes := s.Rules.SegmentBytes
+	if retained, bounded := s.Rules.RetentionBytes.Bounded(); bounded {
+		decisiveBytes += retained
+	}
+	decisiveRecord := int(decisiveBytes/recordBytes) - 1
+
 	ticker := time.NewTicker(100 * time.Millisecond)
 	defer ticker.Stop()
 	for n, last := 0, int64(0); local.to == 0 || all.to == 0; n++ {
 		now := time.Now()
-		record := &kgo.Record{Value: make([]byte, 100_000), Timestamp: now}
+		record := &kgo.Record{Value: make([]byte, recordBytes), Timestamp: now}
 		if err := client.ProduceSync(ctx, record).FirstErr(); err != nil {
 			t.Fatal(err)
 		}
 		switch {
 		case n == 0:
 			s.Start, s.TieredFrom = now.UnixMilli(), now.UnixMilli()
-		case n == 10: // the first record that does not fit into the first segment
-			s.BytesPerSecond = s.Rules.SegmentBytes * 1000 / (now.UnixMilli() - s.Start)
+		case n == decisiveRecord:
+			s.BytesPerSecond = decisiveBytes * 1000 / (now.UnixMilli() - s.Start)
 		case tieredAfter > 0 && now.UnixMilli()-s.Start > tieredAfter.Milliseconds():
 			change := []kadm.AlterConfig{{Name: "remote.storage.enable", Value: kadm.StringPtr("true")}}
 			if _, err := admin.AlterTopicConfigs(ctx, change, topic); err != nil {
