@@ -9,33 +9,33 @@ import (
 	"strings"
 )
 
-// Login is who lacks a right, and who can grant it.
+// Login describes the provider's principal and how it gets permissions.
 type Login struct {
-	// User is the name that Kafka knows; empty where the provider cannot tell.
+	// User is the principal's name, or empty if the provider cannot determine it.
 	User string
-	// Grants is what decides about rights.
+	// Grants is the system that authorizes the principal.
 	Grants Grants
 	// Serverless is set for Amazon MSK Serverless, where some IAM actions have no effect.
 	Serverless bool
-	// TopicPrefix is what the names of the user's topics begin with, where that is configured.
+	// TopicPrefix is the configured prefix of the user's topics, if any.
 	TopicPrefix string
 }
 
-// Grants is a way to grant rights.
+// Grants is an authorization system.
 type Grants int
 
-// The ways to grant rights.
+// The authorization systems.
 const (
 	ACLs     Grants = iota
-	IAM             // of AWS, for logins with aws-iam: ACLs do not bind them (MSK Developer Guide, IAM access control)
-	IBMRoles        // of IBM Cloud (Event Streams, managing access)
+	IAM             // ACLs do not apply to AWS IAM identities (MSK Developer Guide, IAM access control)
+	IBMRoles        // IBM Cloud roles (Event Streams, managing access)
 )
 
-// Cluster is the resource of rights that concern no topic.
+// Cluster stands for the cluster resource in place of a topic name.
 const Cluster = ""
 
-// Grant is the sentence that tells how to get rights, named as kafka-acls.sh names operations, on a topic or on the
-// [Cluster]. "payments.*" are all topics that begin so.
+// Grant returns instructions for allowing operations on a topic or on the [Cluster]. Operations are named as in
+// kafka-acls.sh. A trailing wildcard, as in "payments.*", denotes a prefix.
 func (l Login) Grant(topic string, operations ...string) string {
 	switch l.Grants {
 	case IAM:
@@ -44,6 +44,7 @@ func (l Login) Grant(topic string, operations ...string) string {
 		return l.grantRole(topic, operations)
 	case ACLs:
 	}
+
 	user, resource := l.User, "--cluster"
 	if user == "" {
 		user = "NAME"
@@ -51,16 +52,18 @@ func (l Login) Grant(topic string, operations ...string) string {
 	if l.TopicPrefix != "" && strings.HasPrefix(topic, l.TopicPrefix) {
 		topic = l.TopicPrefix + "*"
 	}
+
 	if prefix, _ := strings.CutSuffix(topic, "*"); prefix != "" && prefix != topic {
 		resource = fmt.Sprintf("--topic '%s' --resource-pattern-type prefixed", prefix)
 	} else if topic != Cluster {
 		resource = fmt.Sprintf("--topic '%s'", topic)
 	}
-	return fmt.Sprintf("Grant the right:\n  kafka-acls.sh --add --allow-principal %s --operation %s %s",
+
+	return fmt.Sprintf("Grant the permission:\n  kafka-acls.sh --add --allow-principal %s --operation %s %s",
 		quoted("User:"+user), strings.Join(operations, " --operation "), resource)
 }
 
-// quoted is a word as a shell takes it, in quotes only where it needs them.
+// quoted quotes a word for the shell if necessary.
 func quoted(word string) string {
 	if strings.Trim(word, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789:._-") == "" {
 		return word
@@ -68,8 +71,8 @@ func quoted(word string) string {
 	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
 
-// grantActions names the actions that stand for Kafka's operations (Service Authorization Reference, Apache Kafka APIs
-// for Amazon MSK clusters).
+// grantActions names the IAM actions that correspond to the operations (Service Authorization Reference, Apache Kafka
+// APIs for Amazon MSK clusters).
 func (l Login) grantActions(topic string, operations []string) string {
 	kind, of := "Topic", fmt.Sprintf("the topic %q", topic)
 	if topic == Cluster {
@@ -88,10 +91,11 @@ func (l Login) grantActions(topic string, operations []string) string {
 			actions = append(actions, iamAction(required, kind))
 		}
 	}
+
 	slices.Sort(actions)
 	actions = slices.Compact(actions)
 
-	return fmt.Sprintf("Allow the provider's IAM identity on %s:\n  %s", of, strings.Join(actions, ", "))
+	return fmt.Sprintf("Allow these actions for the provider's IAM identity on %s:\n  %s", of, strings.Join(actions, ", "))
 }
 
 // iamPrerequisites lists the operations that require a second action, which an ACL would imply. The same table says
@@ -106,7 +110,7 @@ func iamAction(operation, resourceType string) string {
 	return "kafka-cluster:" + operation + resourceType
 }
 
-// grantRole names the role of IBM Cloud that includes the operations.
+// grantRole names the IBM Cloud role that includes the operations.
 func (l Login) grantRole(topic string, operations []string) string {
 	role := "Reader"
 	for _, operation := range operations {
@@ -114,9 +118,11 @@ func (l Login) grantRole(topic string, operations []string) string {
 			role = "Manager"
 		}
 	}
+
 	resource := "cluster"
 	if topic != Cluster {
 		resource = fmt.Sprintf("topic %q", topic)
 	}
+
 	return fmt.Sprintf("In IBM Cloud, give the provider's service ID the role %s for the resource %s.", role, resource)
 }

@@ -1,39 +1,39 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package problem words what is wrong with a configuration, for every package in the same way.
+// Package problem defines the errors and warnings that all packages report, independently of Terraform.
 package problem
 
 import "fmt"
 
-// Severity is how much a problem weighs.
+// Severity determines how a problem is reported.
 type Severity int
 
-// The severities, heaviest first.
+// The severities, from most to least severe.
 const (
-	Error   Severity = iota // refuses the change
-	Warning                 // is always told
+	Error   Severity = iota // rejects the change
+	Warning                 // is always shown
 	Advice                  // a warning that `advice = false` silences
 )
 
-// Problem is what is wrong with a change, or worth knowing about it. It is made where the rule is checked.
+// Problem is an error or warning about a change. The code that checks a rule also writes its message.
 type Problem struct {
 	Severity Severity
-	// At is what it is about: a setting under Kafka's name ("local.retention.ms"), an attribute of the resource
-	// ("partitions"), or "" for the resource as a whole.
+	// At locates the problem: a Kafka setting ("local.retention.ms"), a resource attribute ("partitions"), or "" for
+	// the whole resource.
 	At string
-	// Title is short, holds no value, and is the same for the same mistake: Terraform folds warnings by it.
+	// Title is short and contains no values, because Terraform groups warnings by title.
 	Title string
-	// Detail has at most 12 lines, the cure among the first, and names the topic.
+	// Detail has at most 12 lines. It names the topic and states the fix early.
 	Detail string
 }
 
-// Errorf is a problem that refuses the plan. Its parts are those of a [Problem].
+// Errorf returns an error with a formatted detail.
 func Errorf(at, title, format string, args ...any) Problem {
 	return Problem{At: at, Title: title, Detail: fmt.Sprintf(format, args...)}
 }
 
-// Warnf is a problem that does not.
+// Warnf returns a warning with a formatted detail.
 func Warnf(at, title, format string, args ...any) Problem {
 	return Problem{Severity: Warning, At: at, Title: title, Detail: fmt.Sprintf(format, args...)}
 }

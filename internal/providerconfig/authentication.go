@@ -12,7 +12,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
-// tls reads how connections are encrypted; nil where they are not.
+// tls reads the tls block. It returns nil if TLS is disabled.
 func (r *settingsReader) tls() *kafka.TLS {
 	enabled := r.boolean("tls.enabled", true)
 	settings := &kafka.TLS{
@@ -23,19 +23,21 @@ func (r *settingsReader) tls() *kafka.TLS {
 		ServerName:  r.text("tls.server_name"),
 		SkipVerify:  r.boolean("tls.insecure_skip_verify", false),
 	}
+
 	if !enabled {
-		// A variable that is left over in a pipeline must not send passwords unencrypted in silence.
+		// A leftover variable in a pipeline must not silently cause passwords to be sent unencrypted.
 		if r.source["tls.ca_pem"] == FromConfiguration || r.source["tls.certificate_pem"] == FromConfiguration {
-			r.invalid("tls.enabled", "false", "true where the tls block has certificates")
+			r.invalid("tls.enabled", "false", "true if the tls block has certificates")
 		}
 		return nil
 	}
+
 	r.needs("tls.certificate_pem", "tls.private_key_pem")
 	r.needs("tls.private_key_pem", "tls.certificate_pem")
 	return settings
 }
 
-// needs reports what is missing beside an argument that is set.
+// needs reports each of the others that is missing although the argument is set.
 func (r *settingsReader) needs(argument string, others ...string) {
 	for _, other := range others {
 		if r.source[argument] != "" && r.source[other] == "" {
@@ -44,7 +46,7 @@ func (r *settingsReader) needs(argument string, others ...string) {
 	}
 }
 
-// sasl reads how to log in; nil where the provider does not.
+// sasl reads the sasl block. It returns nil if SASL is not configured.
 func (r *settingsReader) sasl() *kafka.SASL {
 	login := &kafka.SASL{Username: r.text("sasl.username"), Password: kafka.NewSecret(r.untrimmed("sasl.password"))}
 	word := r.text("sasl.mechanism")
@@ -62,6 +64,7 @@ func (r *settingsReader) sasl() *kafka.SASL {
 		r.invalid("sasl.mechanism", word, "one of "+strings.Join(tfvalue.Names(kafka.Mechanisms()), ", "))
 		return nil
 	}
+
 	login.Mechanism = mechanism
 	switch {
 	case mechanism == kafka.OAuthBearer:
@@ -69,13 +72,14 @@ func (r *settingsReader) sasl() *kafka.SASL {
 	case mechanism == kafka.AWSIAM:
 		return &kafka.SASL{Mechanism: mechanism, AWS: r.aws()}
 	case !asked && r.source["sasl.mechanism"] == envIncumbentMechanism:
-		return nil // pipelines set it for all clusters, also for those without a login
+		return nil // pipelines often set it for all clusters, including those without authentication
 	}
+
 	r.needs("sasl.mechanism", "sasl.username", "sasl.password")
 	return login
 }
 
-// oauth reads where the token comes from.
+// oauth reads the token source.
 func (r *settingsReader) oauth() kafka.OAuth {
 	settings := kafka.OAuth{Extensions: r.extensions()}
 	const (
@@ -106,16 +110,17 @@ func (r *settingsReader) oauth() kafka.OAuth {
 		r.diags.AddAttributeError(argumentPath("sasl.oauth"), "Provider setting is missing",
 			"Set token, token_file, token_environment or token_url in sasl.oauth: oauthbearer needs a token.")
 	}
+
 	return settings
 }
 
-// oneOf returns the argument that is set, of some that exclude each other. The configuration beats the environment.
+// oneOf returns which of the mutually exclusive arguments is set. The configuration overrides the environment.
 func (r *settingsReader) oneOf(arguments ...string) string {
 	configured, first := "", ""
 	for _, argument := range arguments {
 		switch r.text(argument); {
 		case r.source[argument] == FromConfiguration && configured != "":
-			r.diags.AddAttributeError(argumentPath(argument), "Provider settings exclude each other",
+			r.diags.AddAttributeError(argumentPath(argument), "Conflicting provider settings",
 				fmt.Sprintf("Remove %s or %s.", argument, configured))
 		case r.source[argument] == FromConfiguration:
 			configured = argument
@@ -123,26 +128,29 @@ func (r *settingsReader) oneOf(arguments ...string) string {
 			first = argument
 		}
 	}
+
 	return cmp.Or(configured, first)
 }
 
-// extensions reads what is sent with the token; the variable has it as name=value, separated by commas.
+// extensions reads the SASL extensions. The environment variable contains comma-separated name=value pairs.
 func (r *settingsReader) extensions() map[string]string {
 	extensions := map[string]string{}
 	r.get("sasl.oauth.extensions", &extensions)
 	if len(extensions) > 0 {
 		return extensions
 	}
+
 	extensions = map[string]string{}
 	for pair := range strings.SplitSeq(r.fromVariable("sasl.oauth.extensions"), ",") {
 		if name, value, found := strings.Cut(pair, "="); found {
 			extensions[strings.TrimSpace(name)] = strings.TrimSpace(value)
 		}
 	}
+
 	return extensions
 }
 
-// aws reads who signs the login. What is empty here the AWS SDK finds in its usual places.
+// aws reads the IAM identity. The AWS SDK's default chain supplies whatever is left empty.
 func (r *settingsReader) aws() kafka.AWS {
 	settings := kafka.AWS{
 		Region:               r.text("sasl.aws.region"),
@@ -156,10 +164,12 @@ func (r *settingsReader) aws() kafka.AWS {
 		ExternalID:           r.text("sasl.aws.external_id"),
 		WebIdentityTokenFile: r.text("sasl.aws.web_identity_token_file"),
 	}
+
 	bySDK := settings.WebIdentityTokenFile == "" && r.getenv("AWS_WEB_IDENTITY_TOKEN_FILE") != ""
 	if bySDK && r.source["sasl.aws.role_arn"] == "AWS_ROLE_ARN" {
-		settings.RoleARN = "" // the SDK assumes this role itself, and a role can seldom assume itself again
+		settings.RoleARN = "" // the SDK already assumes this role, and most roles may not assume themselves
 	}
+
 	r.needs("sasl.aws.access_key", "sasl.aws.secret_key")
 	r.needs("sasl.aws.secret_key", "sasl.aws.access_key")
 	r.needs("sasl.aws.web_identity_token_file", "sasl.aws.role_arn")

@@ -11,7 +11,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 )
 
-// Login is who gets a right that is missing. Kafka knows the user of a login with a password by the same name.
+// Login returns the principal for permission advice. With password authentication, it is named after the SASL user.
 func (s Settings) Login() problem.Login {
 	login, sasl := problem.Login{TopicPrefix: s.TopicPrefix}, s.Kafka.SASL
 	switch {
@@ -22,15 +22,17 @@ func (s Settings) Login() problem.Login {
 	case sasl != nil:
 		login.User = sasl.Username
 	}
+
 	return login
 }
 
-// MissingPermission tells how to grant what an answer found missing; empty for other errors.
+// MissingPermission explains how to fix an authorization error. It returns "" for other errors.
 func (s Settings) MissingPermission(err error) string {
 	var answer *kafka.Error
 	if !errors.As(err, &answer) || !kafka.IsAuthorization(err) {
 		return ""
 	}
+
 	operation := map[string]string{
 		"CreateTopics": "Create", "DeleteTopics": "Delete", "CreatePartitions": "Alter",
 		"AlterPartitionReassignments": "Alter", "DescribeConfigs": "DescribeConfigs",
@@ -39,9 +41,11 @@ func (s Settings) MissingPermission(err error) string {
 	if operation == "" {
 		operation = "Describe"
 	}
+
 	topic := answer.Topic
 	if answer.Request == "AlterPartitionReassignments" {
 		topic = problem.Cluster
 	}
+
 	return s.Login().Grant(topic, operation)
 }

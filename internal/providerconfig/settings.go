@@ -29,14 +29,14 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 )
 
-// Where a setting comes from, where it is not the name of a variable.
+// Sources of a setting, other than a specific environment variable.
 const (
 	FromDefault       = "default"
 	FromConfiguration = "configuration"
 	FromEnvironment   = "environment"
 )
 
-// PlanValidation says whether the cluster also validates the plan.
+// PlanValidation determines whether the cluster also validates the plan.
 type PlanValidation string
 
 const (
@@ -51,10 +51,10 @@ type Settings struct {
 	Kafka    kafka.Config
 	Platform reservation.Platform
 	Quota    quota.Settings
-	// TopicPrefix is what the names of the topics begin with that the storage limit counts; empty: all do.
+	// TopicPrefix restricts the storage limit to topics with this prefix. If empty, all topics count.
 	TopicPrefix string
-	// configured is the enforcement without the environment; enforcementSource says where the one in quota
-	// comes from.
+	// configured is the enforcement before the environment overrides it. EnforcementSource is the source of the
+	// effective one.
 	configured        quota.Enforcement
 	EnforcementSource string
 
@@ -64,12 +64,12 @@ type Settings struct {
 	PlanValidation     PlanValidation
 	// IgnoresAllProxy means that ALL_PROXY is set and proxy_url is not, which may explain a connection failure.
 	IgnoresAllProxy bool
-	// Unknown says that a value is known only after apply, so the cluster cannot be asked yet. limitUnknown is the same
-	// for storage_quota, which only the check of the storage limit needs.
+	// Unknown means that an argument is unknown until apply, so the provider cannot connect yet. LimitUnknown means the
+	// same for storage_quota, which affects only the storage limit check.
 	Unknown, LimitUnknown bool
 }
 
-// Read reads every setting: from the provider block, else from the environment, else the default.
+// Read returns the settings. The provider block takes precedence over the environment, which overrides the defaults.
 func Read(
 	ctx context.Context, config tfsdk.Config, getenv func(string) string,
 ) (Settings, diag.Diagnostics) {
@@ -77,6 +77,7 @@ func Read(
 	r.get = func(argument string, into any) {
 		r.diags.Append(config.GetAttribute(ctx, argumentPath(argument), into)...)
 	}
+
 	settings := Settings{
 		Platform:           reservation.Platform(r.choice("platform", cmp.Or(r.text("platform"), "kafka"))),
 		PlanValidation:     PlanValidation(r.choice("plan_validation", cmp.Or(r.text("plan_validation"), "broker"))),
@@ -84,9 +85,10 @@ func Read(
 		AdoptExisting:      r.boolean("adopt_existing", false),
 		Advice:             r.boolean("advice", true),
 	}
+
 	r.storageQuota(&settings)
 	var arguments map[string]tftypes.Value
-	_ = config.Raw.As(&arguments) // it is an object
+	_ = config.Raw.As(&arguments) // a configuration is always an object
 	for name, value := range arguments {
 		if name == "storage_quota" {
 			settings.LimitUnknown = !value.IsFullyKnown()
@@ -94,12 +96,14 @@ func Read(
 			settings.Unknown = true
 		}
 	}
+
 	if !settings.LimitUnknown {
 		r.accounting(&settings)
 	}
 	if settings.Unknown {
 		return settings, r.diags
 	}
+
 	settings.Kafka = kafka.Config{
 		Servers:        r.servers(),
 		ClientID:       cmp.Or(r.text("client_id"), "terraform-provider-kafkastorage"),
@@ -109,23 +113,24 @@ func Read(
 		Proxy:          r.proxy(),
 		TopicPrefix:    settings.TopicPrefix,
 	}
+
 	settings.IgnoresAllProxy = settings.Kafka.Proxy == nil && cmp.Or(getenv("ALL_PROXY"), getenv("all_proxy")) != ""
 	maps.DeleteFunc(r.source, func(_, from string) bool { return from == FromConfiguration })
 	tflog.Info(ctx, "Provider configured", map[string]any{"from_environment": r.source})
 	return settings, r.diags
 }
 
-// settingsReader reads arguments by name, such as "sasl.oauth.token", and collects what is wrong with them.
+// settingsReader reads arguments by name, such as "sasl.oauth.token", and collects diagnostics.
 type settingsReader struct {
 	// get reads an argument of the provider block.
 	get    func(argument string, into any)
 	getenv func(variable string) string
-	// source says where a text was found: [fromConfiguration] or the name of the variable.
+	// source maps each string that is set to [FromConfiguration] or to the name of its environment variable.
 	source map[string]string
 	diags  diag.Diagnostics
 }
 
-// argumentPath is where an argument is in the provider block.
+// argumentPath converts a dotted name to an attribute path.
 func argumentPath(argument string) path.Path {
 	steps := strings.Split(argument, ".")
 	at := path.Root(steps[0])
@@ -135,15 +140,15 @@ func argumentPath(argument string) path.Path {
 	return at
 }
 
-// hasBlock says whether the configuration has a block, even an empty one.
+// hasBlock reports whether the configuration has a block, even an empty one.
 func (r *settingsReader) hasBlock(name string) bool {
 	var block types.Object
 	r.get(name, &block)
 	return !block.IsNull()
 }
 
-// untrimmed reads a text that may begin or end with spaces, such as a password. Empty texts count as not set:
-// modules pass them on for variables without a value.
+// untrimmed reads a string in which surrounding spaces matter, such as a password. An empty string counts as unset,
+// because modules pass one for variables without a value.
 func (r *settingsReader) untrimmed(argument string) string {
 	var value types.String
 	r.get(argument, &value)
@@ -151,6 +156,7 @@ func (r *settingsReader) untrimmed(argument string) string {
 		r.source[argument] = FromConfiguration
 		return value.ValueString()
 	}
+
 	return r.fromVariable(argument)
 }
 
@@ -162,6 +168,7 @@ func (r *settingsReader) fromVariable(argument string) string {
 			return text
 		}
 	}
+
 	return ""
 }
 
@@ -169,23 +176,26 @@ func (r *settingsReader) text(argument string) string {
 	return strings.TrimSpace(r.untrimmed(argument))
 }
 
-// list reads a list of texts. Commas separate them in a variable, and may do so in an element.
+// list reads a list of strings. Commas separate values, both in an environment variable and within an element.
 func (r *settingsReader) list(argument string) []string {
-	var elements []types.String // which can be null
+	var elements []types.String // elements may be null
 	r.get(argument, &elements)
 	joined := ""
 	for _, element := range elements {
 		joined += "," + element.ValueString()
 	}
+
 	if strings.Trim(joined, ", ") == "" {
 		joined = r.fromVariable(argument)
 	}
+
 	var texts []string
 	for text := range strings.SplitSeq(joined, ",") {
 		if text = strings.TrimSpace(text); text != "" {
 			texts = append(texts, text)
 		}
 	}
+
 	return texts
 }
 
@@ -195,36 +205,42 @@ func (r *settingsReader) boolean(argument string, fallback bool) bool {
 	if !value.IsNull() && !value.IsUnknown() {
 		return value.ValueBool()
 	}
+
 	text := strings.TrimSpace(r.fromVariable(argument))
 	if text == "" {
 		return fallback
 	}
+
 	parsed, err := strconv.ParseBool(text)
 	if err != nil {
 		r.invalid(argument, text, "true or false")
 	}
+
 	return parsed
 }
 
-// integer reads a whole number from 1 to most. The schema checks the same for the configuration.
+// integer reads an integer from 1 to most. It validates environment variables; the schema validates the configuration.
 func (r *settingsReader) integer(argument string, fallback, most int64) int64 {
 	var value types.Int64
 	r.get(argument, &value)
 	if !value.IsNull() && !value.IsUnknown() {
 		return value.ValueInt64()
 	}
+
 	text := strings.TrimSpace(r.fromVariable(argument))
 	if text == "" {
 		return fallback
 	}
+
 	parsed, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || parsed < 1 || parsed > most {
 		r.invalid(argument, text, "a whole number from 1 to "+strconv.FormatInt(most, 10))
 	}
+
 	return parsed
 }
 
-// choice checks a text that has to be one of some words.
+// choice validates the value of an enumerated argument.
 func (r *settingsReader) choice(argument, text string) string {
 	if words := choices[argument]; !slices.Contains(words, text) {
 		r.invalid(argument, text, "one of "+strings.Join(words, ", "))
@@ -232,8 +248,8 @@ func (r *settingsReader) choice(argument, text string) string {
 	return text
 }
 
-// timeout reads request_timeout. Below 100 ms the client library waits longer than that anyway; above 30 minutes
-// a wrong address would block a run for too long.
+// timeout reads request_timeout. The client library does not support less than 100 ms, and with more than 30 minutes a
+// wrong address would block a run for too long.
 func (r *settingsReader) timeout() time.Duration {
 	text := cmp.Or(r.text("request_timeout"), kafka.DefaultRequestTimeout.String())
 	parsed, err := time.ParseDuration(text)
@@ -262,8 +278,8 @@ func (r *settingsReader) proxy() *kafka.Proxy {
 	return proxy
 }
 
-// serverText finds the servers in a text: an IPv6 address in brackets, or what is between commas, semicolons, quotes
-// and the brackets of a list.
+// serverText matches one server in a list: a bracketed IPv6 address, or the text between commas, semicolons, quotes and
+// list brackets.
 var serverText = regexp.MustCompile(`\[[0-9a-fA-F]*:[0-9a-fA-F]*:[^]]*](:[0-9]+)?|[^][,;\s"']+`)
 
 // servers reads the bootstrap servers as host:port.
@@ -271,25 +287,28 @@ func (r *settingsReader) servers() []string {
 	const argument = "bootstrap_servers"
 	text := strings.Join(r.list(argument), ",")
 	if at := strings.LastIndex(text, "@"); at >= 0 {
-		r.invalid(argument, text[at+1:], "host:port, without a user") // a password may be before it
+		r.invalid(argument, text[at+1:], "host:port, without a user") // the part before it may contain a password
 		return nil
 	}
+
 	var servers []string
 	for _, server := range serverText.FindAllString(text, -1) {
 		host, port, err := net.SplitHostPort(server)
 		if err != nil {
 			host, port = hostAndPort(server)
 		}
+
 		if _, err := strconv.ParseUint(port, 10, 16); err != nil || host == "" || strings.Contains(host, "/") {
 			r.invalid(argument, server, "host:port, without a scheme")
 		}
 		servers = append(servers, net.JoinHostPort(host, port))
 	}
+
 	return servers
 }
 
-// hostAndPort splits a server without a port, or with one after an IPv6 address without brackets: if it is no address
-// otherwise, or if the port is one of Kafka's usual ones.
+// hostAndPort splits a server that has no port, or an IPv6 address without brackets. The last group of such an address
+// is taken as the port if the whole is not a valid address, or if it is one of Kafka's usual ports.
 func hostAndPort(server string) (host, port string) {
 	host = strings.Trim(server, "[]")
 	_, isHost := netip.ParseAddr(host)
@@ -297,17 +316,18 @@ func hostAndPort(server string) (host, port string) {
 	if at < 0 || host != server || isHost == nil && !strings.HasPrefix(host[at:], ":909") {
 		return host, "9092"
 	}
+
 	return host[:at], host[at+1:]
 }
 
-// missing reports an argument of the provider block that another one needs.
+// missing reports that an argument is required by another one.
 func (r *settingsReader) missing(argument, neededBy string) {
 	at := argumentPath(argument)
 	r.diags.AddAttributeError(at, "Provider setting is missing",
 		fmt.Sprintf("Set %s%s: %s needs it.", at, EnvironmentHint(argument), neededBy))
 }
 
-// invalid reports a value that cannot be used. It shows the value, so it is not for secrets.
+// invalid reports an invalid value. It prints the value, so do not use it for secrets.
 func (r *settingsReader) invalid(argument, value, want string) {
 	r.diags.AddAttributeError(argumentPath(argument), "Provider setting is invalid",
 		fmt.Sprintf("%s = %q must be %s.", r.origin(argument), value, want))

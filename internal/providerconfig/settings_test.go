@@ -29,16 +29,19 @@ func readSettings(t *testing.T, block, environment string) (Settings, string) {
 	if config.Raw, err = value.Unmarshal(config.Schema.Type().TerraformType(t.Context())); err != nil {
 		t.Fatal(err)
 	}
+
 	variables := map[string]string{}
 	for variable := range strings.FieldsSeq(environment) {
 		name, text, _ := strings.Cut(variable, "=")
 		variables[name] = text
 	}
+
 	settings, diags := Read(t.Context(), config, func(name string) string { return variables[name] })
 	var errors []string
 	for _, each := range diags {
 		errors = append(errors, each.Detail())
 	}
+
 	return settings, strings.Join(errors, "\n")
 }
 
@@ -48,18 +51,23 @@ func TestConnectionSettings(t *testing.T) {
 	login := func(login kafka.SASL) func(*Settings) {
 		return func(s *Settings) { s.Kafka.SASL = &login }
 	}
+
 	tls := func(tls *kafka.TLS) func(*Settings) {
 		return func(s *Settings) { s.Kafka.TLS = tls }
 	}
+
 	servers := func(servers ...string) func(*Settings) {
 		return func(s *Settings) { s.Kafka.Servers = servers }
 	}
+
 	oauth := func(oauth kafka.OAuth) func(*Settings) {
 		return login(kafka.SASL{Mechanism: kafka.OAuthBearer, OAuth: oauth})
 	}
+
 	aws := func(aws kafka.AWS) func(*Settings) {
 		return login(kafka.SASL{Mechanism: kafka.AWSIAM, AWS: aws})
 	}
+
 	for _, test := range []struct {
 		block, environment string
 		want               func(*Settings) // changes the defaults
@@ -149,7 +157,7 @@ func TestConnectionSettings(t *testing.T) {
 			environment: "KAFKA_SASL_USERNAME=u KAFKA_SASL_PASSWORD=p",
 			want:        login(kafka.SASL{Mechanism: kafka.Plain, Username: "u", Password: secret("p")}),
 		},
-		{environment: "KAFKA_SASL_MECHANISM=plain"}, // pipelines set it for clusters without a login too
+		{environment: "KAFKA_SASL_MECHANISM=plain"}, // pipelines also set it for clusters without SASL
 
 		{
 			block:       `"sasl": {"mechanism": "oauthbearer", "oauth": {"token": "t", "extensions": {"a": "1,2"}}}`,
@@ -210,9 +218,11 @@ func TestConnectionSettings(t *testing.T) {
 			Advice:            true,
 			PlanValidation:    ValidateAtBroker,
 		}
+
 		if test.want != nil {
 			test.want(&want)
 		}
+
 		got, err := readSettings(t, test.block, test.environment)
 		diff := cmp.Diff(want, got, cmp.AllowUnexported(Settings{}),
 			cmp.Transformer("reveal", kafka.Secret.Reveal), cmpopts.EquateEmpty())
@@ -238,7 +248,7 @@ func TestConnectionSettings_Errors(t *testing.T) {
 		{"", "KAFKASTORAGE_LIMIT_PERCENT=101", "a whole number from 1 to 100"},
 		{"", "KAFKASTORAGE_ENFORCEMENT=none", "one of error, warn, off"},
 
-		{`"tls": {"ca_pem": "ca"}`, "KAFKA_ENABLE_TLS=false", `KAFKA_ENABLE_TLS = "false" must be true where the ` +
+		{`"tls": {"ca_pem": "ca"}`, "KAFKA_ENABLE_TLS=false", `KAFKA_ENABLE_TLS = "false" must be true if the ` +
 			"tls block has certificates"},
 		{`"tls": {"certificate_pem": "c"}`, "", "Set tls.private_key_pem (or KAFKASTORAGE_TLS_PRIVATE_KEY_PEM or " +
 			"KAFKA_CLIENT_KEY in the environment): tls.certificate_pem needs it."},
@@ -281,7 +291,7 @@ func TestConnectionSettings_Errors(t *testing.T) {
 	}
 }
 
-// Without a capacity the brokers' disks are the limit, where a platform has any that fill up.
+// Without a capacity, the brokers' disks are the limit on platforms whose disks can fill up.
 func TestConnectionSettings_Accounting(t *testing.T) {
 	t.Parallel()
 	const capacity = "KAFKASTORAGE_CAPACITY_BYTES=1000"
@@ -326,7 +336,7 @@ func TestConnectionSettings_Accounting(t *testing.T) {
 	}
 }
 
-// Terraform hides only what the schema marks.
+// Terraform redacts only the attributes that the schema marks as sensitive.
 func TestConnectionSettings_SecretsAreSensitive(t *testing.T) {
 	t.Parallel()
 	var sensitive []string
@@ -337,11 +347,13 @@ func TestConnectionSettings_SecretsAreSensitive(t *testing.T) {
 			}
 		}
 	}
+
 	slices.Sort(sensitive)
 	want := []string{
 		"proxy_url", "sasl.aws.secret_key", "sasl.aws.token", "sasl.oauth.client_secret", "sasl.oauth.token",
 		"sasl.password", "tls.private_key_passphrase", "tls.private_key_pem",
 	}
+
 	if diff := cmp.Diff(want, sensitive); diff != "" {
 		t.Error(diff)
 	}
