@@ -1,4 +1,4 @@
-# A user name and a password. Set the password in KAFKASTORAGE_SASL_PASSWORD.
+# Username and password. Set the password in KAFKASTORAGE_SASL_PASSWORD.
 provider "kafkastorage" {
   sasl {
     mechanism = "scram-sha-512"

@@ -152,6 +152,13 @@ func runLoginExample(t *testing.T, text string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
+	title := "Kafka server refuses connections"
+	if strings.Contains(text, "proxy_url") {
+		text = strings.ReplaceAll(text, "localhost:1080", kafkatest.StartProxy(t, kafkatest.ProxyOptions{}))
+		title = "SOCKS5 proxy did not connect to the broker"
+	}
+
 	w := tftest.NewWorkspace(t, text+topic("example", 1, ""))
 	w.WriteFiles(map[string]string{
 		"ca.pem": authority.PEM, "topics.pem": certificate.PEM, "topics.key": certificate.Key,
@@ -166,6 +173,5 @@ func runLoginExample(t *testing.T, text string) {
 			w.Env[name] = "a-secret"
 		}
 	}
-	w.Plan(tftest.Failure).
-		Contains(t, "Error: Kafka server refuses connections", w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"])
+	w.Plan(tftest.Failure).Contains(t, "Error: "+title, w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"])
 }

@@ -42,11 +42,11 @@ type argument struct {
 // variable (see [variablesOf]), an argument may accept the one that Mongey/kafka or the AWS tools read, so that
 // pipelines can switch unchanged. The AWS credential variables are omitted because the AWS SDK reads them.
 var providerArguments = append([]argument{
-	{"bootstrap_servers", aList, envIncumbentServers, "Brokers for the initial connection, as `host:port`. The " +
-		"default port is 9092."},
+	{"bootstrap_servers", aList, envIncumbentServers, "Brokers for the initial connection, as `host:port`. " +
+		"Default port: 9092."},
 	{"client_id", aText, "", "Client ID for broker logs and quotas. Default: `terraform-provider-kafkastorage`."},
 	{"proxy_url", aSecret, "", "SOCKS5 proxy for all broker connections: `socks5://[user:password@]host[:port]`, or " +
-		"the same with `socks5h`. The proxy resolves broker host names in both cases. The default port is 1080."},
+		"the same with `socks5h`. The proxy resolves broker host names in both cases. Default port: 1080."},
 	{"request_timeout", aText, "", "Timeout for each request, from `100ms` to `30m`. Default: `30s`."},
 	{
 		"platform", aText, "", "Kind of cluster: `kafka`, `event_streams` (IBM Event Streams), `msk` (Amazon MSK " +
