@@ -248,6 +248,27 @@ func Every(step time.Duration, records int) []time.Duration {
 	return ages
 }
 
+// AdvanceOffsets writes records to an unused partition and deletes them, so that it is empty at a high offset.
+func (r *Real) AdvanceOffsets(tb testing.TB, topic string, partition int32, count int) {
+	tb.Helper()
+	client := newClient(tb, r.brokers, kgo.RecordPartitioner(kgo.ManualPartitioner()))
+
+	records := make([]*kgo.Record, count)
+	for i := range records {
+		records[i] = &kgo.Record{Topic: topic, Partition: partition}
+	}
+	if err := client.ProduceSync(tb.Context(), records...).FirstErr(); err != nil {
+		tb.Fatal(err)
+	}
+
+	var end kadm.Offsets
+	end.Add(kadm.Offset{Topic: topic, Partition: partition, At: int64(count)})
+	deleted, err := kadm.NewClient(client).DeleteRecords(tb.Context(), end)
+	if err := errors.Join(err, deleted.Error()); err != nil {
+		tb.Fatal(err)
+	}
+}
+
 // Fill writes bytes into each partition of a topic.
 func (r *Real) Fill(ctx context.Context, topic string, partitions, bytes int) error {
 	const size = 100_000

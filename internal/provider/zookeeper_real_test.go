@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
@@ -202,4 +203,57 @@ output "version" { value = data.kafkastorage_cluster.this.version }
 	if got := fmt.Sprint(w.Outputs()["version"]); !strings.HasPrefix(want, got+".") {
 		t.Errorf("Kafka %s is reported as %s", want, got)
 	}
+}
+
+const measuredLimit = `storage_quota {
+  accounting     = "measured"
+  capacity_bytes = 300000000
+}`
+
+func retainedFor(days int) string {
+	return topic("t", 2, fmt.Sprintf(`config = { "segment.bytes" = 1048576, "retention.ms" = %d }`, days*86_400_000))
+}
+
+// startBusyTopic applies a topic whose first partition has received 5 MB a day for four days. Five days of retention
+// fit into measuredLimit, and 100 days do not.
+func startBusyTopic(c secureCluster) *tftest.Workspace {
+	c.t.Helper()
+	w := tftest.WithProvider(c.t, c.as(kafkatest.UserRoot, measuredLimit))
+	w.Write(retainedFor(5))
+	w.Apply(tftest.Success)
+
+	c.do(func(ctx context.Context) error {
+		return kafkatest.WriteAged(ctx, c.Bootstrap(), "t", 210_000, kafkatest.Every(time.Hour, 96))
+	})
+
+	return w
+}
+
+// Old brokers answer a request for the local start offset of an empty partition with -1 instead of an error.
+func TestRealZooKeeper_DeletedRecordsDoNotLowerThroughput(t *testing.T) {
+	c := freshZooKeeper(t)
+	w := startBusyTopic(c)
+	c.AdvanceOffsets(t, "t", 1, 100_000)
+
+	w.Write(retainedFor(5) + `
+data "kafkastorage_disk_usage" "all" {}
+output "remote" { value = one([for t in data.kafkastorage_disk_usage.all.topics : t.remote_bytes if t.name == "t"]) }
+`)
+	if got := fmt.Sprint(w.Outputs()["remote"]); got != "0" {
+		t.Errorf("remote_bytes = %s, want 0", got)
+	}
+
+	w.ExpectError(retainedFor(100), titleLimit)
+}
+
+// Before 3.2, an unauthorized DescribeLogDirs request gets an empty list instead of an error.
+func TestRealZooKeeper_UnreadableDisksAreNotEmpty(t *testing.T) {
+	c := freshZooKeeper(t)
+	w := startBusyTopic(c)
+	c.SetGrants(t, kafkatest.UserWriter,
+		kafkatest.Grant{Operations: []string{"All"}, TopicPrefix: "*"},
+		kafkatest.Grant{Operations: []string{"DescribeConfigs"}})
+
+	w.Header = c.as(kafkatest.UserWriter, measuredLimit)
+	w.ExpectError(retainedFor(100), titleNoDisks, "--operation Describe --cluster")
 }
