@@ -16,36 +16,32 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Capabilities are what the rules of tiered storage need to know of the cluster as a
-// whole. What the cluster does not tell is unknown, never guessed.
+// Capabilities are the cluster-wide facts that version and tiered storage rules depend on. Anything that the cluster
+// does not report is left unknown.
 type Capabilities struct {
-	// Version is the release line of the broker that answered: while brokers are
-	// upgraded, others may still be older.
+	// Version is the release of the broker that responded. During a rolling upgrade, other brokers may be older.
 	Version topicconfig.Version
-	// ZooKeeper says that the cluster runs 3.9, the last version with ZooKeeper, in that mode.
+	// ZooKeeper is set only for Kafka 3.9 in ZooKeeper mode, the last release that supports it.
 	ZooKeeper bool
 	// KRaft is set if the broker reports a metadata.version, as all KRaft brokers do from 3.3 on.
 	KRaft bool
-	// TieredStorage is remote.log.storage.system.enable as a broker shows it. What
-	// counts is the controller's file, which no request reads; the two are meant to
-	// be the same.
+	// TieredStorage is a broker's remote.log.storage.system.enable. The controller's value is the decisive one, but no
+	// request reads it, and the two should match.
 	TieredStorage topicconfig.Support
-	// CheckIntervalMs and TaskIntervalMs are how often a broker looks for what to
-	// delete, and for what to copy; 0 where it does not tell.
+	// CheckIntervalMs and TaskIntervalMs are the intervals of the retention check and the remote copy task, or 0 if
+	// unknown.
 	CheckIntervalMs, TaskIntervalMs int64
 }
 
-// The broker settings that tell (ServerLogConfigs.java and
-// RemoteLogManagerConfig.java, Apache Kafka 4.4).
+// Broker settings (ServerLogConfigs.java and RemoteLogManagerConfig.java, Apache Kafka 4.4).
 const (
 	tieringEnable   = "remote.log.storage.system.enable"
 	checkIntervalMs = "log.retention.check.interval.ms"
 	taskIntervalMs  = "remote.log.manager.task.interval.ms"
 )
 
-// Capabilities returns what the cluster can do, and asks if nobody has: two requests beside the snapshot, for
-// all callers. Where an answer fails, its part is unknown and stays so: the error is the caller's own
-// cancellation.
+// Capabilities returns the cluster's capabilities. They are read once per process, with two requests in addition to the
+// snapshot. A failed request leaves its fields unknown; the only error is the caller's cancellation.
 func (c *Client) Capabilities(ctx context.Context) (Capabilities, error) {
 	return c.capabilities.get(func() (Capabilities, error) {
 		value, err := c.readCapabilities(ctx)
@@ -56,8 +52,8 @@ func (c *Client) Capabilities(ctx context.Context) (Capabilities, error) {
 	})
 }
 
-// readCapabilities asks a broker for its version and one for its settings. Only a
-// cancellation matters to its caller; any other error means that it knows less.
+// readCapabilities reads a broker's version and settings. Any error other than a cancellation comes with a usable,
+// partial result.
 func (c *Client) readCapabilities(ctx context.Context) (Capabilities, error) {
 	snapshot, err := c.Snapshot(ctx)
 	if err != nil {
@@ -76,15 +72,15 @@ func (c *Client) readCapabilities(ctx context.Context) (Capabilities, error) {
 	case "false":
 		known.TieredStorage = topicconfig.SupportOff
 	}
+
 	known.CheckIntervalMs = firstNumber(0, values[checkIntervalMs])
 	known.TaskIntervalMs = firstNumber(0, values[taskIntervalMs])
 	return known, err
 }
 
-// brokerSettings reads settings of a broker, by name; without a name, all. A broker
-// that does not show them answers with an [*Error]; nil is a cluster that tells of none.
-// Only the broker itself can be asked, so one that hangs is left for the next after one
-// attempt's time: all are meant to say the same.
+// brokerSettings reads the named broker settings, or all of them if no name is given. It returns an [*Error] if the
+// broker rejects the request, and nil if the cluster reports no broker settings. Only a broker itself can describe its
+// settings, and all brokers should agree, so an unresponsive one is skipped after one attempt.
 func (c *Client) brokerSettings(
 	ctx context.Context, snapshot *Snapshot, names ...string,
 ) (values map[string]string, err error) {
@@ -93,6 +89,7 @@ func (c *Client) brokerSettings(
 		if i+1 < len(snapshot.Brokers) {
 			within, cancel = c.within(ctx, c.config.RequestTimeout/3)
 		}
+
 		values, err = c.settingsOf(within, broker, names)
 		cancel()
 		var unreachable *UnreachableError
@@ -100,10 +97,10 @@ func (c *Client) brokerSettings(
 			break
 		}
 	}
+
 	return values, err
 }
 
-// settingsOf reads settings of one broker.
 func (c *Client) settingsOf(ctx context.Context, of Broker, names []string) (map[string]string, error) {
 	request := kmsg.NewPtrDescribeConfigsRequest()
 	resource := kmsg.NewDescribeConfigsRequestResource()
@@ -116,18 +113,21 @@ func (c *Client) settingsOf(ctx context.Context, of Broker, names []string) (map
 		return nil, err
 	}
 	if len(response.Resources) != 1 {
-		return nil, nil // a service that leaves its brokers out knows nothing of them
+		return nil, nil // some hosted services hide their brokers
 	}
+
 	shown := response.Resources[0]
 	if err := newError("DescribeConfigs", "", shown.ErrorCode, shown.ErrorMessage, broker); err != nil {
 		return nil, err
 	}
+
 	values := map[string]string{}
 	for _, config := range shown.Configs {
 		if config.Value != nil && !config.IsSensitive {
 			values[config.Name] = *config.Value
 		}
 	}
+
 	return values, nil
 }
 
@@ -150,11 +150,9 @@ func (c *Client) readVersion(ctx context.Context, declared map[string]topicconfi
 	return Capabilities{Version: version, ZooKeeper: zooKeeper}, nil
 }
 
-// versionFromAnswer reads what a broker supports. Its highest level of metadata.version belongs
-// to one release line. Brokers before 3.3 and those with ZooKeeper name none; they are known by
-// the requests that they serve, unless those are some service's own selection. That, and what
-// several versions share, is settled by what the cluster declares: a topic setting is no older
-// than the release that brought it, which is the floor.
+// versionFromAnswer identifies a broker that reports no metadata.version, as with ZooKeeper or before 3.3, by the
+// requests that it supports. If those match no release, as on many hosted services, or an implausibly old one, the
+// result is floor: the oldest release that has all of the cluster's topic settings.
 func versionFromAnswer(
 	response *kmsg.ApiVersionsResponse, floor topicconfig.Version,
 ) (version topicconfig.Version, zooKeeper bool) {
@@ -170,12 +168,12 @@ func versionFromAnswer(
 	if guess.AtLeast(floor.Major, floor.Minor) || guess.AtLeast(3, 0) && guess.Before(3, 6) {
 		return guess, guess == topicconfig.Version{Major: 3, Minor: 9}
 	}
+
 	return floor, false
 }
 
-// firstLevels are the first levels of metadata.version that each release brought
-// (MetadataVersion.java, Apache Kafka 4.4, where each level bears its release). A
-// broker supports the levels up to its own release's last one.
+// firstLevels maps the first metadata.version level of each release to that release (MetadataVersion.java, Apache Kafka
+// 4.4). A broker supports all levels up to the last one of its own release.
 var firstLevels = []struct {
 	level   int16
 	version topicconfig.Version
@@ -194,8 +192,7 @@ var firstLevels = []struct {
 	{4, topicconfig.Version{Major: 3, Minor: 3}},
 }
 
-// versionFromLevel is the release of a level; of one beyond the table the last that
-// the table knows.
+// versionFromLevel returns the release of a metadata.version level. Newer levels map to the latest known release.
 func versionFromLevel(level int16) topicconfig.Version {
 	for _, first := range firstLevels {
 		if level >= first.level {
@@ -205,9 +202,8 @@ func versionFromLevel(level int16) topicconfig.Version {
 	return topicconfig.Version{}
 }
 
-// versionFromGuess reads the client library's guess from the requests that a broker
-// serves: "v3.2", or "at least v4.4". All other wordings stand for a selection of
-// requests that no release serves, and the release that they name may be far off.
+// versionFromGuess parses the client library's version guess, such as "v3.2" or "at least v4.4". Any other form means
+// that the supported requests match no release, so the version in it is unreliable.
 func versionFromGuess(guess string) topicconfig.Version {
 	number, ok := strings.CutPrefix(strings.TrimPrefix(guess, "at least "), "v")
 	if !ok {
@@ -217,8 +213,8 @@ func versionFromGuess(guess string) topicconfig.Version {
 	return version
 }
 
-// versionFromSettings is the release that brought the newest of the declared topic
-// settings which tell one (TopicConfig.java of Apache Kafka 3.6, 3.9 and 4.4).
+// versionFromSettings returns the oldest release that has the declared topic settings (TopicConfig.java of Apache Kafka
+// 3.6, 3.9 and 4.4).
 func versionFromSettings(declared map[string]topicconfig.Type) topicconfig.Version {
 	for _, since := range []struct {
 		key     string
@@ -232,5 +228,6 @@ func versionFromSettings(declared map[string]topicconfig.Type) topicconfig.Versi
 			return since.version
 		}
 	}
+
 	return topicconfig.Version{}
 }

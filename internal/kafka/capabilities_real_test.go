@@ -17,8 +17,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Each release is known by its first two numbers. The intervals are those that the
-// tiered test cluster sets.
+// The expected intervals are those of the tiered test cluster.
 func TestRealCapabilities_TellVersionAndTier(t *testing.T) {
 	for _, release := range kafkatest.RealVersions() {
 		t.Run(release, func(t *testing.T) {
@@ -27,6 +26,7 @@ func TestRealCapabilities_TellVersionAndTier(t *testing.T) {
 				Version: version, KRaft: true,
 				TieredStorage: topicconfig.SupportOn, CheckIntervalMs: 500, TaskIntervalMs: 500,
 			}
+
 			real := kafkatest.StartReal(t, kafkatest.RealOptions{Version: release, Tiered: true})
 			client := over(t, 20*time.Second, nil, strings.Split(real.Bootstrap(), ",")...)
 			got, err := client.Capabilities(deadline(t, time.Minute))

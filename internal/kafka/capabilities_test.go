@@ -18,23 +18,23 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// tieredBroker is what a broker with tiered storage shows (RemoteLogManagerConfig.java and ServerLogConfigs.java,
-// Apache Kafka 4.4; the intervals are the defaults).
+// tieredBroker has the settings of a broker with tiered storage and default intervals (RemoteLogManagerConfig.java and
+// ServerLogConfigs.java, Apache Kafka 4.4).
 var tieredBroker = map[string]string{
 	"remote.log.storage.system.enable":    "true",
 	"remote.log.manager.task.interval.ms": "30000",
 	"log.retention.check.interval.ms":     "300000",
 }
 
-// What is asked once is shared by everybody.
 func TestCapabilities_AreAskedOnceForAllCallers(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Shown: tieredBroker})
 	client := opened(t, fake, 10*time.Second)
 	want := kafka.Capabilities{
-		Version:       topicconfig.Version{Major: 4, Minor: 4}, // what the fake stands for
+		Version:       topicconfig.Version{Major: 4, Minor: 4}, // the version that the fake imitates
 		KRaft:         true,
 		TieredStorage: topicconfig.SupportOn, CheckIntervalMs: 300000, TaskIntervalMs: 30000,
 	}
+
 	var group sync.WaitGroup
 	for range 50 {
 		group.Go(func() {
@@ -50,7 +50,7 @@ func TestCapabilities_AreAskedOnceForAllCallers(t *testing.T) {
 	}
 }
 
-// Nobody needs a right to plan: what may not be read, and what a broker does not list, is unknown.
+// Planning must not require permission to read broker settings.
 func TestCapabilities_WhatIsNotToldIsUnknown(t *testing.T) {
 	noCluster := kafkatest.RightsOn("*", "DESCRIBE", "DESCRIBE_CONFIGS")
 	for want, options := range map[topicconfig.Support]kafkatest.FakeOptions{
@@ -65,8 +65,8 @@ func TestCapabilities_WhatIsNotToldIsUnknown(t *testing.T) {
 	}
 }
 
-// A broker's highest level of metadata.version tells its release line. A cluster without levels whose requests fit no
-// release, as many services are, has the version that its settings prove, and none if they prove none.
+// The highest metadata.version level identifies the release. Many services report no level and match no release; their
+// version is inferred from the topic settings, if possible.
 func TestCapabilities_Version(t *testing.T) {
 	lag := []string{"remote.copy.lag.ms", "remote.copy.lag.bytes"}
 	disable := slices.Concat(lag, []string{"remote.log.copy.disable", "remote.log.delete.on.disable"})
@@ -88,10 +88,12 @@ func TestCapabilities_Version(t *testing.T) {
 		for _, key := range c.lacks {
 			settings[key] = kafkatest.FakeSetting{Absent: true}
 		}
+
 		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
 			Settings: settings, Options: []kfake.Opt{kfake.MaxVersions(c.serves)},
 		})
-		fake.CreateTopic(t, "a", 1, nil) // a topic shows what the cluster declares
+
+		fake.CreateTopic(t, "a", 1, nil) // the declared settings come from existing topics
 		got, err := connect(t, fake, 10*time.Second).Capabilities(deadline(t, 20*time.Second))
 		if err != nil || got.Version.String() != c.want || got.ZooKeeper {
 			t.Errorf("got %+v, want %s: %v", got, c.want, err)

@@ -12,14 +12,14 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Each level bears its release in MetadataVersion.java of Apache Kafka 4.4. One that is
-// newer than this code is at least the last release that it knows.
+// The levels are from MetadataVersion.java of Apache Kafka 4.4. Future levels map to the latest known release.
 func TestVersionFromLevel_EveryLevelBelongsToItsRelease(t *testing.T) {
 	releases := map[string][]int16{
 		"unknown": {0, 1, 3},
 		"3.3":     {4, 7}, "3.4": {8}, "3.5": {9, 11}, "3.6": {12, 14}, "3.7": {15, 19}, "3.8": {20}, "3.9": {21},
 		"4.0": {22, 25}, "4.1": {26, 27}, "4.2": {28, 29}, "4.3": {30}, "4.4": {31, 33, 34, 99},
 	}
+
 	for want, levels := range releases {
 		for _, level := range levels {
 			if got := versionFromLevel(level); got.String() != want {
@@ -29,7 +29,7 @@ func TestVersionFromLevel_EveryLevelBelongsToItsRelease(t *testing.T) {
 	}
 }
 
-// A broker that serves what 3.9 does and names no level runs with ZooKeeper.
+// A broker that supports the requests of 3.9 and reports no metadata.version runs with ZooKeeper.
 func TestVersionFromAnswer_KnowsZooKeeper(t *testing.T) {
 	for _, want := range []string{"2.4", "2.7", "3.3", "3.4", "3.6", "3.8", "3.9"} {
 		versions := kversion.FromString("v" + want)
@@ -37,6 +37,7 @@ func TestVersionFromAnswer_KnowsZooKeeper(t *testing.T) {
 		versions.EachMaxKeyVersion(func(key, version int16) {
 			answer.ApiKeys = append(answer.ApiKeys, kmsg.ApiVersionsResponseApiKey{ApiKey: key, MaxVersion: version})
 		})
+
 		version, zooKeeper := versionFromAnswer(answer, topicconfig.Version{})
 		if version.String() != want || zooKeeper != (want == "3.9") {
 			t.Errorf("got %s, %t; want %s", version, zooKeeper, want)

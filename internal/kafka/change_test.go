@@ -17,30 +17,31 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// opened is a client that has taken its snapshot, with the requests of that forgotten.
+// opened returns a client that has taken its snapshot, and clears the fake's request log.
 func opened(t *testing.T, fake *kafkatest.Fake, timeout time.Duration) *kafka.Client {
 	t.Helper()
 	client := connect(t, fake, timeout)
 	if _, err := client.Snapshot(deadline(t, 20*time.Second)); err != nil {
 		t.Fatal(err)
 	}
+
 	fake.ForgetRequests()
 	return client
 }
 
-// asked is a topic as the tests of creation ask for it.
+// asked returns the topic that the creation tests request.
 func asked(name string) kafka.NewTopic {
 	return kafka.NewTopic{
 		Name: name, Partitions: 3, ReplicationFactor: 3, Settings: topicconfig.Settings{"retention.ms": "60000"},
 	}
 }
 
-// set is a change of one setting.
+// set returns a change of one setting.
 func set(key, value string) topicconfig.Change {
 	return topicconfig.Change{Set: topicconfig.Settings{key: value}}
 }
 
-// together runs a call for each of n topics at once.
+// together runs a call concurrently for n topic names.
 func together(n int, call func(name string)) {
 	var group sync.WaitGroup
 	for i := range n {
@@ -49,7 +50,7 @@ func together(n int, call func(name string)) {
 	group.Wait()
 }
 
-// Probes change nothing, hear what the write would hear, and end with the first write.
+// Validate-only requests return the same errors as the writes.
 func TestProbes_ChangeNothingAndEndWithTheFirstWrite(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "there", 2, map[string]string{"retention.ms": "1"})
@@ -59,21 +60,27 @@ func TestProbes_ChangeNothingAndEndWithTheFirstWrite(t *testing.T) {
 	if err := client.ProbeCreate(ctx, asked("new")); err != nil || fake.Has("new") {
 		t.Errorf("create: %v", err)
 	}
+
 	if err := client.ProbeCreate(ctx, asked("there")); !kafka.IsTopicExists(err) {
 		t.Errorf("create of what exists: %v", err)
 	}
+
 	if err := client.ProbeChange(ctx, "there", change); err != nil || fake.Overrides("there")["retention.ms"] != "1" {
 		t.Errorf("change: %v", err)
 	}
+
 	if err := client.ProbePartitions(ctx, "there", 5); err != nil || fake.Partitions("there") != 2 {
 		t.Errorf("partitions: %v", err)
 	}
+
 	if err := client.ProbeChange(ctx, "gone", change); !kafka.IsUnknownTopic(err) {
 		t.Errorf("change of what does not exist: %v", err)
 	}
+
 	if err := client.Delete(ctx, "there"); err != nil {
 		t.Fatal(err)
 	}
+
 	fake.ForgetRequests()
 	err := errors.Join(client.ProbeCreate(ctx, asked("new")), client.ProbeChange(ctx, "there", change),
 		client.ProbePartitions(ctx, "there", 5))
@@ -82,8 +89,8 @@ func TestProbes_ChangeNothingAndEndWithTheFirstWrite(t *testing.T) {
 	}
 }
 
-// A create whose answer is lost is sent again by the client library, and refused as
-// existing. The topic is new since the snapshot and as it was asked for: it is ours.
+// After a lost response, the client library resends the request and gets TOPIC_ALREADY_EXISTS. The topic is ours
+// because it is newer than the snapshot and matches the request.
 func TestCreate_IsRecognisedWhenItsAnswerWasLost(t *testing.T) {
 	t.Parallel()
 	for name, d := range map[string]kafkatest.Disturbance{
@@ -106,8 +113,8 @@ func TestCreate_IsRecognisedWhenItsAnswerWasLost(t *testing.T) {
 	}
 }
 
-// A broker that loses the controller over a creation hands it on to the next one,
-// which refuses what the first has done. The client has lost nothing; it has waited.
+// A broker that loses the controller forwards the request again, and the new controller rejects the duplicate. The
+// client sees only a delay.
 func TestCreate_IsRecognisedWhenTheBrokerHasHandedItOnTwice(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	client := opened(t, fake, 10*time.Second)
@@ -115,13 +122,14 @@ func TestCreate_IsRecognisedWhenTheBrokerHasHandedItOnTwice(t *testing.T) {
 	fake.Disturb(t, kafkatest.Disturbance{
 		Request: "CreateTopics", Writes: true, How: kafkatest.Delay, By: 300 * time.Millisecond, Times: 1,
 	})
+
 	if topic, err := client.Create(deadline(t, 30*time.Second), asked("t")); err != nil || topic.ID == "" {
 		t.Errorf("%+v, %v", topic, err)
 	}
 }
 
-// A topic that somebody else has created meanwhile is theirs: on a cluster that is well
-// always, and after a lost answer if anything differs from what was asked for.
+// A topic that someone else has just created is never adopted on a healthy cluster. After a lost response, it is not
+// adopted if it differs from the request.
 func TestCreate_DoesNotTakeAStrangersTopic(t *testing.T) {
 	lost := &kafkatest.Disturbance{Request: "CreateTopics", Writes: true, How: kafkatest.CutBefore, Times: 1}
 	for name, c := range map[string]struct {
@@ -142,6 +150,7 @@ func TestCreate_DoesNotTakeAStrangersTopic(t *testing.T) {
 			if c.lost != nil {
 				fake.Disturb(t, *c.lost)
 			}
+
 			topic, err := client.Create(deadline(t, 30*time.Second), asked("t"))
 			if !kafka.IsTopicExists(err) || topic.Name != "" {
 				t.Errorf("%+v, %v", topic, err)
@@ -150,8 +159,7 @@ func TestCreate_DoesNotTakeAStrangersTopic(t *testing.T) {
 	}
 }
 
-// What was there when the process first looked is not created over: nothing is
-// sent. Once this process has deleted it, the name is free.
+// The name becomes available once this process has deleted the topic.
 func TestCreate_OfWhatTheSnapshotShowsSendsNothing(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, nil)
@@ -160,17 +168,18 @@ func TestCreate_OfWhatTheSnapshotShowsSendsNothing(t *testing.T) {
 	if _, err := client.Create(ctx, asked("t")); !kafka.IsTopicExists(err) || len(fake.Requests()) != 0 {
 		t.Errorf("%v, %v", err, fake.Requests())
 	}
+
 	if err := client.Delete(ctx, "t"); err != nil {
 		t.Fatal(err)
 	}
+
 	fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", Writes: true, How: kafkatest.CutAfter, Times: 1})
 	if topic, err := client.Create(ctx, asked("t")); err != nil || topic.Partitions != 3 {
 		t.Errorf("after the delete: %+v, %v", topic, err)
 	}
 }
 
-// Whoever gives up while the cluster creates must not lose the topic: the call waits
-// for the answer and returns it with the error.
+// The call waits for the response and returns the topic with the error, so that the caller can record it.
 func TestCreate_ThatIsInterruptedReturnsWhatItHasCreated(t *testing.T) {
 	t.Parallel()
 	for name, d := range map[string]kafkatest.Disturbance{
@@ -186,6 +195,7 @@ func TestCreate_ThatIsInterruptedReturnsWhatItHasCreated(t *testing.T) {
 			fake.Disturb(t, d)
 			ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
 			defer cancel()
+
 			topic, err := client.Create(ctx, asked("t"))
 			var invisible *kafka.NotVisibleError
 			if topic.Name != "t" || topic.ID == "" || err != nil && !errors.As(err, &invisible) {
@@ -195,8 +205,7 @@ func TestCreate_ThatIsInterruptedReturnsWhatItHasCreated(t *testing.T) {
 	}
 }
 
-// A cluster that acknowledges a write and keeps the old value is found out, by name,
-// wanted and actual value.
+// The error names the setting and the requested and actual values.
 func TestWrites_ThatAreNotKeptAreErrors(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -230,7 +239,6 @@ func TestWrites_ThatAreNotKeptAreErrors(t *testing.T) {
 	}
 }
 
-// A broker that is slow to learn of a change is no liar.
 func TestChange_WaitsForABrokerThatTrails(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, nil)
@@ -239,6 +247,7 @@ func TestChange_WaitsForABrokerThatTrails(t *testing.T) {
 	if err := client.Change(deadline(t, 20*time.Second), "t", set("retention.ms", "2")); err != nil {
 		t.Error(err)
 	}
+
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Topic: "t", Code: "TOPIC_AUTHORIZATION_FAILED"})
 	err := client.Change(deadline(t, 20*time.Second), "t", set("retention.ms", "3"))
 	var unverified *kafka.UnverifiedError
@@ -247,25 +256,26 @@ func TestChange_WaitsForABrokerThatTrails(t *testing.T) {
 	}
 }
 
-// Brokers learn of a new topic one after the other, and its tiered resource comes right after it.
+// Brokers learn of a new topic at different times, and the tiered storage resource reads it immediately.
 func TestReread_WaitsForABrokerThatTrails(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	client := opened(t, fake, 10*time.Second)
 	if _, err := client.Create(deadline(t, 20*time.Second), asked("new")); err != nil {
 		t.Fatal(err)
 	}
+
 	fake.Fail(t, kafkatest.Fault{Request: "Metadata", Topic: "new", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2})
 	if _, err := client.Reread(deadline(t, 20*time.Second), "new"); err != nil {
 		t.Error(err)
 	}
 }
 
-// Kafka refuses to add partitions that are there, as it is asked to when the first
-// answer was lost. The goal is reached all the same; short of it the refusal stands.
+// A retry after a lost response fails because the partitions already exist. That counts as success only if the topic
+// has the requested number.
 func TestSetPartitions_ReachesItsGoalWhenTheAnswerWasLost(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	fake.CreateTopic(t, "t", 3, nil) // as the request without an answer has left it
+	fake.CreateTopic(t, "t", 3, nil) // the result of the unacknowledged request
 	client := opened(t, fake, 2*time.Second)
 	fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Topic: "t", Code: "INVALID_PARTITIONS"})
 	// Brokers learn of the new partitions later.
@@ -273,6 +283,7 @@ func TestSetPartitions_ReachesItsGoalWhenTheAnswerWasLost(t *testing.T) {
 	if err := client.SetPartitions(deadline(t, 20*time.Second), "t", 3); err != nil {
 		t.Error(err)
 	}
+
 	var answer *kafka.Error
 	err := client.SetPartitions(deadline(t, 20*time.Second), "t", 4)
 	if !errors.As(err, &answer) || answer.Code != "INVALID_PARTITIONS" {
@@ -280,9 +291,7 @@ func TestSetPartitions_ReachesItsGoalWhenTheAnswerWasLost(t *testing.T) {
 	}
 }
 
-// The rights come with the metadata, and only credentials that can write nothing at
-// all count as read-only. Those are not used to ask for a creation, not even for what
-// it would come to.
+// Only credentials that can modify nothing are read-only. They never send CreateTopics, not even validate-only.
 func TestSnapshot_KnowsTheRights(t *testing.T) {
 	reads := append(kafkatest.RightsOn("*", "Describe", "DescribeConfigs"), kafkatest.Right{Operation: "Describe"})
 	for name, c := range map[string]struct {
@@ -301,6 +310,7 @@ func TestSnapshot_KnowsTheRights(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		rights := snapshot.Topics["t"].Rights
 		if snapshot.ReadOnly != c.readOnly || rights.Grants(kafka.OperationAlter) != c.alters ||
 			rights.Denies(kafka.OperationAlter) == c.alters {
@@ -312,8 +322,7 @@ func TestSnapshot_KnowsTheRights(t *testing.T) {
 	}
 }
 
-// Who only reads learns the defaults from a broker's own settings, which that broker
-// alone can tell. One that hangs is left for the next.
+// A read-only principal gets the defaults from a broker's settings, which only that broker can describe.
 func TestSnapshot_DefaultsComeFromABrokerThatAnswers(t *testing.T) {
 	t.Parallel()
 	onCluster := kafkatest.Right{Operation: "DescribeConfigs"}
@@ -323,18 +332,19 @@ func TestSnapshot_DefaultsComeFromABrokerThatAnswers(t *testing.T) {
 	remove := fake.Disturb(t, kafkatest.Disturbance{
 		Request: "DescribeConfigs", Topic: "0", How: kafkatest.Delay, By: time.Minute,
 	})
+
 	start := time.Now()
 	snapshot, err := connect(t, fake, 6*time.Second).Snapshot(deadline(t, 20*time.Second))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if took := time.Since(start); took > 4*time.Second || len(snapshot.Defaults.Settings) == 0 || remove() == 0 {
 		t.Errorf("after %s: %v", took, snapshot.Defaults)
 	}
 }
 
-// Whatever Kafka calls retriable is tried again, except that a topic is not known:
-// the controller knows them all.
+// Unknown topics are the exception, because the controller never lags.
 func TestWrites_AreSentAgainWhereKafkaCallsThatOfUse(t *testing.T) {
 	t.Parallel()
 	for _, code := range []string{
@@ -353,8 +363,7 @@ func TestWrites_AreSentAgainWhereKafkaCallsThatOfUse(t *testing.T) {
 	}
 }
 
-// A broker that restarts is missing for some seconds. Where there were enough of
-// them before, a creation waits for it; where there never were, it does not.
+// The creation waits only if the snapshot had enough brokers.
 func TestCreate_WaitsForABrokerThatRestarts(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -363,10 +372,12 @@ func TestCreate_WaitsForABrokerThatRestarts(t *testing.T) {
 	if _, err := client.Create(deadline(t, 30*time.Second), asked("t")); err != nil || remove() != 2 {
 		t.Error(err)
 	}
+
 	remove = fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Code: "INVALID_REPLICATION_FACTOR", Times: 2})
 	if err := client.SetPartitions(deadline(t, 30*time.Second), "t", 5); err != nil || remove() != 2 {
 		t.Error(err)
 	}
+
 	remove = fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "INVALID_REPLICATION_FACTOR"})
 	topic := asked("u")
 	topic.ReplicationFactor = 4
@@ -375,8 +386,8 @@ func TestCreate_WaitsForABrokerThatRestarts(t *testing.T) {
 	}
 }
 
-// A broker that goes between the snapshot and the question is no reason to refuse a
-// plan: the write would wait for it. Where all are there, the cluster means it.
+// A broker that stops after the snapshot must not fail the plan, because the write would wait for it. If all brokers
+// are up, the rejection stands.
 func TestProbes_ABrokerThatRestartsRefusesNothing(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -387,6 +398,7 @@ func TestProbes_ABrokerThatRestartsRefusesNothing(t *testing.T) {
 	if err := client.ProbeCreate(ctx, asked("t")); err == nil || remove() < 2 {
 		t.Errorf("with all brokers there: %v", err)
 	}
+
 	remove = fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Code: "INVALID_REPLICATION_FACTOR"})
 	fake.Leave(t, 1)
 	four := asked("u")
@@ -398,6 +410,7 @@ func TestProbes_ABrokerThatRestartsRefusesNothing(t *testing.T) {
 	if err != nil || remove() != 1 {
 		t.Errorf("with one of three away: %v", err)
 	}
+
 	if err := client.ProbeCreate(ctx, four); err == nil {
 		t.Error("a factor that there never were brokers for was not refused")
 	}

@@ -17,13 +17,13 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 )
 
-// DefaultRequestTimeout is the deadline of a request where none is configured.
+// DefaultRequestTimeout applies if no request timeout is configured.
 const DefaultRequestTimeout = 30 * time.Second
 
-// softwareName is how the client introduces itself to brokers (KIP-511).
+// softwareName identifies the client to brokers (KIP-511).
 const softwareName = "terraform-provider-kafkastorage"
 
-// Config says how to reach a cluster.
+// Config configures the connection to a cluster.
 type Config struct {
 	// Servers are bootstrap servers as host:port; at least one.
 	Servers []string
@@ -33,21 +33,21 @@ type Config struct {
 	Version string
 	// RequestTimeout is the deadline of each request; 0 means [DefaultRequestTimeout].
 	RequestTimeout time.Duration
-	// TLS encrypts the connections; nil does not.
+	// TLS is nil for plaintext connections.
 	TLS *TLS
-	// SASL logs in; nil does not.
+	// SASL is nil if the client does not use SASL authentication.
 	SASL *SASL
 	// Proxy carries all broker connections; nil connects directly.
 	Proxy *Proxy
-	// TopicPrefix is what the names of the user's own topics begin with; empty: any.
+	// TopicPrefix is the common prefix of the user's topics, if any.
 	TopicPrefix string
 	// Dial replaces the network, for tests. nil dials TCP.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
-	// Logger is told of each request, wait and retry; nil logs nothing. No secret is written to it.
+	// Logger receives every request, wait and retry, without secrets. nil disables logging.
 	Logger *slog.Logger
 }
 
-// Client reaches one cluster. It is safe for concurrent use; making one does no I/O.
+// Client is a client for one cluster. It is safe for concurrent use.
 type Client struct {
 	config Config
 	tls    *tls.Config // nil for plaintext
@@ -60,7 +60,7 @@ type Client struct {
 	lost      lostAnswers
 	throttles throttles
 	history
-	// asking ends when the quota for changes holds back a question with validate-only.
+	// asking is canceled when the controller mutation quota throttles a validate-only request.
 	asking     context.Context
 	stopAsking context.CancelFunc
 
@@ -76,7 +76,7 @@ type Client struct {
 	offsets      once[map[string][]quota.Offsets]
 }
 
-// New makes a client. The error says what is wrong with the configuration.
+// New returns a client, or an error if the configuration is invalid. It does not connect.
 func New(config Config) (*Client, error) {
 	if config.RequestTimeout <= 0 {
 		config.RequestTimeout = DefaultRequestTimeout
@@ -84,9 +84,11 @@ func New(config Config) (*Client, error) {
 	if config.Logger == nil {
 		config.Logger = slog.New(slog.DiscardHandler)
 	}
+
 	client := &Client{
 		config: config, opening: opening{done: make(chan struct{})}, log: &eventLog{config.Logger, config.secrets()},
 	}
+
 	client.asking, client.stopAsking = context.WithCancel(context.Background())
 	if config.TLS != nil {
 		var err error
@@ -94,19 +96,21 @@ func New(config Config) (*Client, error) {
 			return nil, fmt.Errorf("configuring TLS: %w", err)
 		}
 	}
+
 	options := []kgo.Opt{
 		kgo.SeedBrokers(config.Servers...),
 		kgo.ClientID(config.ClientID),
 		kgo.SoftwareNameAndVersion(softwareName, softwareVersion(config.Version)),
 		kgo.Dialer(client.dial),
-		// 100 ms are the least that the library takes.
+		// The library's minimum is 100 ms.
 		kgo.RequestTimeoutOverhead(max(100*time.Millisecond, config.RequestTimeout/6)),
-		// Load balancers close connections at will.
+		// Load balancers may close a connection at any time.
 		kgo.AlwaysRetryEOF(),
 		kgo.DisableClientMetrics(),
 		kgo.WithHooks(&client.failure, &client.lost, &client.throttles, client.log),
 		kgo.WithLogger(client.log),
 	}
+
 	if config.SASL != nil {
 		mechanism, err := config.login()
 		if err != nil {
@@ -114,20 +118,22 @@ func New(config Config) (*Client, error) {
 		}
 		options = append(options, kgo.SASL(mechanism))
 	}
+
 	var err error
 	if client.kgo, err = kgo.NewClient(options...); err != nil {
 		return nil, fmt.Errorf("configuring the Kafka client: %w", err)
 	}
+
 	return client, nil
 }
 
-// Close ends all connections.
+// Close closes all connections.
 func (c *Client) Close() {
 	c.kgo.Close()
 }
 
-// softwareVersion keeps what brokers accept as a version (KIP-511): letters,
-// digits, dots and dashes, beginning and ending with a letter or digit.
+// softwareVersion sanitizes a version for brokers, which accept letters, digits, dots and dashes, with a letter or
+// digit at both ends (KIP-511).
 func softwareVersion(version string) string {
 	kept := strings.Map(func(r rune) rune {
 		if r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r == '.' || r == '-' {
@@ -138,5 +144,6 @@ func softwareVersion(version string) string {
 	if kept = strings.Trim(kept, ".-"); kept == "" {
 		return "dev"
 	}
+
 	return kept
 }

@@ -21,13 +21,13 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Idle must cost nothing, and a closed client must leave nothing behind.
+// A closed client must leave no goroutines behind.
 func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(kafkatest.M{M: m})
 	os.Exit(0)
 }
 
-// connect makes a client of a fake cluster.
+// connect returns a client for a fake cluster.
 func connect(t *testing.T, fake *kafkatest.Fake, timeout time.Duration) *kafka.Client {
 	t.Helper()
 	client, err := kafka.New(kafka.Config{
@@ -40,7 +40,7 @@ func connect(t *testing.T, fake *kafkatest.Fake, timeout time.Duration) *kafka.C
 	return client
 }
 
-// deadline bounds one call.
+// deadline returns a context with a timeout for one call.
 func deadline(t *testing.T, d time.Duration) context.Context {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), d)
@@ -48,14 +48,14 @@ func deadline(t *testing.T, d time.Duration) context.Context {
 	return ctx
 }
 
-// Reading costs a fixed number of requests plus one for each few hundred topics,
-// however many callers come together.
+// A snapshot takes a fixed number of requests plus one per batch of topics, regardless of the number of callers.
 func TestSnapshot_CostsAFewRequestsForAllCallers(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	const topics = 600
 	for i := range topics {
 		fake.CreateTopic(t, fmt.Sprintf("t%03d", i), 2, map[string]string{"retention.ms": "5"})
 	}
+
 	client := connect(t, fake, 30*time.Second)
 	ctx := deadline(t, time.Minute)
 	var group sync.WaitGroup
@@ -69,13 +69,14 @@ func TestSnapshot_CostsAFewRequestsForAllCallers(t *testing.T) {
 	}
 	group.Wait()
 	got := fake.Requests()
-	// Three batches of 250 topics, and one for the broker's settings: the fake's
-	// answer to the validate-only create has none.
+	// Three batches of 250 topics, and one request for broker settings, because the fake's validate-only response has
+	// none.
 	want := map[string]int{"Metadata": got["Metadata"], "DescribeConfigs": 4, "CreateTopics": 1}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
-	// First contact with three servers, all topics, and the client library's search for the controller.
+
+	// Three bootstrap requests, the topic listing, and the client library's controller lookup.
 	if got["Metadata"] > 5 {
 		t.Errorf("%d metadata requests", got["Metadata"])
 	}
@@ -84,8 +85,6 @@ func TestSnapshot_CostsAFewRequestsForAllCallers(t *testing.T) {
 	}
 }
 
-// What a snapshot holds: overrides apart from what is inherited, internal marks,
-// and what a new topic would get.
 func TestSnapshot_TellsOverridesFromDefaults(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "a", 4, map[string]string{"cleanup.policy": "compact"})
@@ -94,6 +93,7 @@ func TestSnapshot_TellsOverridesFromDefaults(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	topic := snapshot.Topics["a"]
 	reread, err := client.Reread(deadline(t, 20*time.Second), "a")
 	if diff := cmp.Diff(topic, reread); diff != "" || err != nil {
@@ -102,63 +102,71 @@ func TestSnapshot_TellsOverridesFromDefaults(t *testing.T) {
 	if topic.Partitions != 4 || topic.ReplicationFactor != 3 || len(topic.ID) != 22 {
 		t.Errorf("%+v", topic)
 	}
+
 	if diff := cmp.Diff(topicconfig.Settings{"cleanup.policy": "compact"}, topic.Overrides()); diff != "" {
 		t.Error(diff)
 	}
+
 	effective := topic.Effective()
 	if effective["cleanup.policy"] != "compact" || effective["segment.bytes"] != "536870912" ||
 		effective["segment.index.bytes"] != "10485760" {
 		t.Errorf("effective: %v", effective)
 	}
+
 	if d := snapshot.Defaults; d.Partitions != 1 || d.ReplicationFactor != 3 ||
 		d.Settings["retention.bytes"] != "1073741824" || d.Settings["cleanup.policy"] == "compact" {
 		t.Errorf("defaults: %+v", d)
 	}
+
 	if snapshot.ClusterID != "kfake" || len(snapshot.Brokers) != 3 || snapshot.Brokers[0].Rack == "" {
 		t.Errorf("cluster: %+v", snapshot)
 	}
 }
 
-// Topics that may not be read are counted in the open, never taken for empty; a
-// topic that goes between two requests is simply not there.
+// Unreadable topics are listed as such. A topic that is deleted between two requests is omitted.
 func TestSnapshot_UnreadableIsNotEmpty(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	for _, name := range []string{"read", "denied", "vanished", "trailing"} {
 		fake.CreateTopic(t, name, 1, nil)
 	}
+
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Topic: "denied", Code: "TOPIC_AUTHORIZATION_FAILED"})
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Topic: "vanished", Code: "UNKNOWN_TOPIC_OR_PARTITION"})
 	fake.Fail(t, kafkatest.Fault{Request: "Metadata", Topic: "vanished", Code: "UNKNOWN_TOPIC_OR_PARTITION"})
 	fake.Fail(t, kafkatest.Fault{
 		Request: "DescribeConfigs", Topic: "trailing", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2,
 	})
+
 	client := connect(t, fake, 10*time.Second)
 	snapshot, err := client.Snapshot(deadline(t, 20*time.Second))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if diff := cmp.Diff([]string{"denied"}, snapshot.UnreadableNames()); diff != "" || len(snapshot.Topics) != 2 {
 		t.Errorf("%s\n%v", diff, snapshot.Topics)
 	}
 	if len(snapshot.Topics["trailing"].Entries) == 0 {
 		t.Error("a broker that trails was taken at its word")
 	}
+
 	reason := snapshot.Unreadable["denied"]
 	var answer *kafka.Error
 	if !errors.As(reason, &answer) || !kafka.IsAuthorization(reason) || answer.Code != "TOPIC_AUTHORIZATION_FAILED" ||
 		answer.Request != "DescribeConfigs" || answer.Message == "" {
 		t.Errorf("%v", reason)
 	}
+
 	if !strings.HasPrefix(answer.Broker, "broker ") {
 		t.Errorf("who answered: %q", answer.Broker)
 	}
+
 	if err := client.Lookup(deadline(t, 10*time.Second), "nobody"); !kafka.IsUnknownTopic(err) {
 		t.Errorf("a topic that does not exist: %v", err)
 	}
 }
 
-// A new topic may be invisible for a while, from every broker: the create waits
-// with growing pauses and then has the whole topic.
+// A new topic may be temporarily unknown to every broker.
 func TestCreate_WaitsUntilTheTopicCanBeRead(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	client := connect(t, fake, 10*time.Second)
@@ -166,6 +174,7 @@ func TestCreate_WaitsUntilTheTopicCanBeRead(t *testing.T) {
 	fake.Fail(t, kafkatest.Fault{
 		Request: "DescribeConfigs", Topic: "late", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2,
 	})
+
 	topic, err := client.Create(deadline(t, 20*time.Second), kafka.NewTopic{
 		Name: "late", Partitions: 3, ReplicationFactor: -1,
 	})
@@ -176,13 +185,13 @@ func TestCreate_WaitsUntilTheTopicCanBeRead(t *testing.T) {
 		topic.Effective()["retention.ms"] != "604800000" {
 		t.Errorf("%+v", topic)
 	}
+
 	if err := client.Lookup(deadline(t, 10*time.Second), "late"); err != nil {
 		t.Errorf("the create did not wait: %v", err)
 	}
 }
 
-// Changes send the difference only, and what is deleted is gone before the call
-// returns.
+// Changes are incremental, and a deleted topic is gone when Delete returns.
 func TestChange_SetsAndRemovesOneByOne(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, map[string]string{"retention.ms": "1", "segment.ms": "2", "flush.ms": "3"})
@@ -193,20 +202,25 @@ func TestChange_SetsAndRemovesOneByOne(t *testing.T) {
 	if err := client.Change(ctx, "t", change); err != nil {
 		t.Fatal(err)
 	}
+
 	if diff := cmp.Diff(map[string]string{"retention.ms": "4", "flush.ms": "3"}, fake.Overrides("t")); diff != "" {
 		t.Error(diff)
 	}
+
 	if err := client.SetPartitions(ctx, "t", 5); err != nil {
 		t.Fatal(err)
 	}
+
 	for range 2 { // the second time there is nothing to delete
 		if err := client.Delete(ctx, "t"); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if fake.Has("t") {
 		t.Error("still there")
 	}
+
 	if err := client.Change(ctx, "t", topicconfig.Change{Remove: []string{"flush.ms"}}); !kafka.IsUnknownTopic(err) {
 		t.Errorf("a topic that is gone: %v", err)
 	}

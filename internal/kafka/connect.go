@@ -20,16 +20,16 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// Problem is a way in which connecting fails, in words for the user.
+// Problem is a kind of connection failure, described for the user.
 type Problem struct {
-	// Title names it.
+	// Title is the summary of the diagnostic.
 	Title string
-	// Setting is the argument of the provider that is most likely wrong, such as "tls.ca_pem"; "" for none.
+	// Setting is the provider argument that is most likely wrong, such as "tls.ca_pem", or empty.
 	Setting string
-	// Cure says what to do.
+	// Cure tells the user what to do.
 	Cure string
 
-	// patience is how long it is worth to try again, in percent of the request timeout; 0 for what no time cures.
+	// patience is how long to retry, as a percentage of the request timeout. It is 0 for permanent failures.
 	patience int
 	matches  func(error) bool
 }
@@ -42,7 +42,7 @@ const (
 	wsaHostUnreachable    syscall.Errno = 10065
 )
 
-// problems are all of them. The first that matches is the one.
+// problems classifies connection errors. The first match wins.
 var problems = []Problem{
 	{
 		Title:    "SOCKS5 proxy is unreachable",
@@ -174,7 +174,7 @@ var problems = []Problem{
 // IsNetwork reports whether the failure may be caused by the network path rather than by credentials or certificates.
 func (p Problem) IsNetwork() bool { return p.patience > 0 }
 
-// Problems lists the ways in which connecting fails, for the documentation.
+// Problems returns all kinds of connection failure, for the message catalog.
 func Problems() []Problem { return slices.Clone(problems) }
 
 // is matches an error that wraps any of the targets.
@@ -184,40 +184,39 @@ func is(targets ...error) func(error) bool {
 	}
 }
 
-// mentions matches what the client library writes about the first bytes, and has no type for (franz-go v1.22,
-// kgo/errors.go and kgo/broker.go).
+// mentions matches an error by text. The client library has no types for its diagnoses of the first bytes on a
+// connection (franz-go v1.22, kgo/errors.go and kgo/broker.go).
 func mentions(text string) func(error) bool {
 	return func(err error) bool { return strings.Contains(err.Error(), text) }
 }
 
-// isAlert reports whether the other side ended TLS with a reason. crypto/tls has no type for that.
+// isAlert reports whether the peer sent a TLS alert, for which crypto/tls has no exported type.
 func isAlert(err error) bool {
 	var remote *net.OpError
 	return errors.As(err, &remote) && remote.Op == "remote error"
 }
 
-// ConnectError says why a broker could not be reached. It holds no secret.
+// ConnectError explains why a connection to a broker failed. Its message contains no secrets.
 type ConnectError struct {
 	Problem
 	// Server is the address that was tried, as host:port.
 	Server string
-	// Detail is what the network, the other side or the client library said.
+	// Detail is the text of the underlying error, with secrets redacted.
 	Detail string
-	// Cause is the failure itself, for errors.Is. Its text is for no message: it may repeat what was sent.
+	// Cause is the underlying error, for errors.Is. Never print it: it may echo credentials.
 	Cause error
 }
 
-// Error is one line.
 func (e *ConnectError) Error() string { return e.Server + ": " + e.Detail }
 
 func (e *ConnectError) Unwrap() error { return e.Cause }
 
-// connectError finds out what a failure to reach a server means.
+// connectError classifies a connection failure.
 func (c *Client) connectError(server string, err error) *ConnectError {
 	at := slices.IndexFunc(problems, func(p Problem) bool { return p.matches(err) })
 	detail := redact(err.Error(), c.config.secrets())
 	e := &ConnectError{Problem: problems[at], Server: server, Detail: detail, Cause: err}
-	if at == len(problems)-1 && c.tls == nil { // TLS is off already
+	if at == len(problems)-1 && c.tls == nil { // TLS is already disabled
 		e.Setting, e.Cure = "bootstrap_servers", "Check what listens on this port."
 	}
 	if e.Setting == "tls.certificate_pem" && c.tls != nil && len(c.tls.Certificates) > 0 {
@@ -225,22 +224,24 @@ func (c *Client) connectError(server string, err error) *ConnectError {
 			e.Cure = "Renew the client certificate: it expired on " + own.NotAfter.Format("2 January 2006") + "."
 		}
 	}
+
 	if e.Setting == "bootstrap_servers" && !slices.Contains(c.config.Servers, server) {
 		e.Setting, e.Cure = "", "The cluster gave this address for a broker (advertised.listeners). "+
 			"Run Terraform where it can be reached, or change the address that the broker advertises."
 	}
+
 	if at == len(problems)-1 && c.config.Proxy != nil {
 		// A proxy may confirm a connection first, and close it if the target turns out to be unreachable.
 		e.Cure = "First check that the proxy can resolve and reach this address. " + e.Cure
 	}
+
 	return e
 }
 
-// lastFailure remembers why the last connection failed: a request that ends by its own deadline only knows
-// the deadline.
+// lastFailure records the most recent connection error, because a request that times out only reports its deadline.
 type lastFailure struct {
 	atomic.Pointer[failedConnection]
-	// reached says that a broker was there at the address that the cluster gives for it.
+	// reached is set once a broker has been reached at its advertised address.
 	reached atomic.Bool
 }
 
@@ -249,7 +250,7 @@ type failedConnection struct {
 	err    error
 }
 
-// OnBrokerConnect is called by the client library after each attempt, which includes the login.
+// OnBrokerConnect is called by the client library after each connection attempt, including authentication.
 func (l *lastFailure) OnBrokerConnect(meta kgo.BrokerMetadata, _ time.Duration, _ net.Conn, err error) {
 	switch {
 	case err == nil:
@@ -262,21 +263,22 @@ func (l *lastFailure) OnBrokerConnect(meta kgo.BrokerMetadata, _ time.Duration, 
 	}
 }
 
-// explain says why a request to a broker got no answer. One that is connected and says nothing is no problem of the
-// connection.
+// explain returns the reason why a request got no response. A connected broker that stays silent is not a connection
+// problem.
 func (c *Client) explain(meta kgo.BrokerMetadata, err error) error {
 	last := c.failure.Load()
 	late := errors.Is(err, context.DeadlineExceeded)
 	switch {
-	case last != nil && (late || meta.Host == ""): // the client library found no broker to name
+	case last != nil && (late || meta.Host == ""): // without a host, the client library reached no broker
 		return c.connectError(last.server, last.err)
 	case !late:
 		return c.connectError(addressOf(meta.Host, meta.Port), err)
 	}
+
 	return err
 }
 
-// dial opens a connection, and shakes hands where the client uses TLS.
+// dial opens a connection and performs the TLS handshake if TLS is enabled.
 func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.config.stepTimeout())
 	defer cancel()
@@ -288,15 +290,18 @@ func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, e
 	if c.tls == nil {
 		return conn, nil
 	}
+
 	config := c.tls.Clone()
 	if config.ServerName == "" {
-		config.ServerName, _, _ = net.SplitHostPort(address) // the client library has put it together
+		config.ServerName, _, _ = net.SplitHostPort(address) // the client library passes a valid address
 	}
+
 	secured := tls.Client(conn, config)
 	if err := secured.HandshakeContext(ctx); err != nil {
-		_ = conn.Close() // nothing was said over it
+		_ = conn.Close()
 		return nil, fmt.Errorf("TLS handshake: %w", err)
 	}
+
 	return secured, nil
 }
 

@@ -21,7 +21,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 )
 
-// Each failure that a user can cure has words of its own, and no text repeats a secret.
+// Each failure that a user can fix has its own message, and none contains a secret.
 func TestConnectError_NamesTheProblem(t *testing.T) {
 	client := &Client{config: Config{Servers: []string{"b1:9092"}, SASL: &SASL{Password: NewSecret("hunter2")}}}
 	certificate := func(err error) error { return &tls.CertificateVerificationError{Err: err} }
@@ -52,23 +52,26 @@ func TestConnectError_NamesTheProblem(t *testing.T) {
 		}
 		titles[want] = true
 	}
+
 	if failed := client.connectError("b1:9092", io.EOF); strings.Contains(failed.Cure, "tls.enabled") {
 		t.Errorf("TLS is off already: %+v", failed)
 	}
+
 	expiry := time.Date(2026, time.December, 23, 0, 0, 0, 0, time.UTC)
 	client.tls = &tls.Config{Certificates: []tls.Certificate{{Leaf: &x509.Certificate{NotAfter: expiry}}}}
 	refused := client.connectError("b1:9092", alert("expired certificate"))
 	if !strings.Contains(refused.Cure, "expired on 23 December 2026") {
 		t.Errorf("%+v", refused)
 	}
-	// An address that the cluster itself gave is in no setting.
+
+	// An advertised address cannot be corrected in the provider block.
 	failed := client.connectError("10.0.0.1:9092", syscall.ECONNREFUSED)
 	if failed.Setting != "" || !strings.Contains(failed.Cure, "advertised.listeners") {
 		t.Errorf("%+v", failed)
 	}
 }
 
-// The usual first mistakes answer soon; a broker that may be starting is waited for.
+// Common configuration mistakes fail fast, but the client waits for a broker that may be starting.
 func TestConnect_GivesUpInTime(t *testing.T) {
 	for name, test := range map[string]struct {
 		err           error

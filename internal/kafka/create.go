@@ -19,20 +19,19 @@ import (
 
 // NewTopic is a topic to create.
 type NewTopic struct {
-	// Name is the topic's name.
 	Name string
-	// Partitions and ReplicationFactor are counts; -1 leaves them to the cluster.
+	// Partitions and ReplicationFactor are -1 to use the cluster's defaults.
 	Partitions, ReplicationFactor int64
 	// Settings are the topic's overrides.
 	Settings topicconfig.Settings
 }
 
-// Create creates a topic and waits, until the context ends, that it can be read. Where this process
-// has seen a topic of that name, nothing is sent, and [IsTopicExists] recognises the error.
+// Create creates a topic and waits until it is visible or ctx ends. If the snapshot has a topic of that name, Create
+// sends nothing and returns an error that matches [IsTopicExists]. If ctx ends while the name is blocked by a deletion,
+// the error is [ErrDeletionPending].
 //
-// A topic comes back together with an error where the cluster has created it all the same, and must
-// then not be forgotten: a [*NotVisibleError] says that it cannot be read yet, a [*NotKeptError] that
-// it is not as it was asked for.
+// If the topic was created despite an error, Create returns both, and the caller must record the topic. A
+// [*NotVisibleError] means that it cannot be read yet, and a [*NotKeptError] that it differs from the request.
 func (c *Client) Create(ctx context.Context, asked NewTopic) (Topic, error) {
 	if c.Exists(asked.Name) {
 		return Topic{}, fmt.Errorf("creating topic %q: %w", asked.Name, kerr.TopicAlreadyExists)
@@ -41,7 +40,7 @@ func (c *Client) Create(ctx context.Context, asked NewTopic) (Topic, error) {
 	first := time.Now().UnixMilli()
 	created, unsure, err := c.createWhenNameIsFree(ctx, asked)
 	if err != nil && unsure {
-		if c.lost.creation.Load() >= first { // a controller may have written it down just before the whole cluster went
+		if c.lost.creation.Load() >= first { // the controller may have committed it just before a full outage
 			_ = c.retry(ctx, func() error {
 				_, away := c.liveBrokers(ctx)
 				return unlessRefused(away)
@@ -54,6 +53,7 @@ func (c *Client) Create(ctx context.Context, asked NewTopic) (Topic, error) {
 	if err != nil {
 		return Topic{}, err
 	}
+
 	c.created.Store(asked.Name, created.ID)
 	if _, err = c.awaitPartitions(ctx, asked.Name, created.Partitions); err == nil && created.Entries == nil {
 		var read Topic
@@ -64,6 +64,7 @@ func (c *Client) Create(ctx context.Context, asked NewTopic) (Topic, error) {
 	if err != nil {
 		return created, &NotVisibleError{Topic: asked.Name, Cause: err}
 	}
+
 	return created, createdAsAsked(asked, created)
 }
 
@@ -102,37 +103,39 @@ func (c *Client) isMissingFromAnyBroker(ctx context.Context, name string) bool {
 	return false
 }
 
-// recognise finds the topic that a creation without an answer has made. It has to be new since the
-// snapshot, and to have the partitions, the replicas and the overrides that were asked for, no fewer
-// and no more: whatever differs was made by somebody else, and is theirs. It takes time of its own,
-// because it also runs when the caller's has ended.
+// recognise looks for the topic that an unacknowledged request created. The topic must be newer than the snapshot and
+// have exactly the requested partitions, replicas and overrides; any other topic belongs to someone else. It uses its
+// own timeout because it also runs after ctx has ended.
 func (c *Client) recognise(ctx context.Context, asked NewTopic, refusal error) (Topic, bool) {
 	snapshot := c.seen()
 	if snapshot == nil {
 		return Topic{}, false
 	}
+
 	ctx, cancel := c.within(context.WithoutCancel(ctx), c.config.RequestTimeout)
 	defer cancel()
+
 	var found Topic
 	err := c.retry(ctx, func() (err error) {
 		found, err = c.Reread(ctx, asked.Name)
 		if IsUnknownTopic(err) && !IsTopicExists(refusal) {
-			return err // else the cluster has it, and that broker is only late
+			return err // after TOPIC_ALREADY_EXISTS, in contrast, this broker merely lags
 		}
 		return unlessRefused(err)
 	})
+
 	if old := snapshot.Topics[asked.Name].ID; err != nil || old != "" && old == found.ID {
 		return Topic{}, false
 	}
 	if asked.Partitions < 0 {
 		asked.Partitions = snapshot.Defaults.Partitions
 	}
+
 	asked.ReplicationFactor = c.orDefault(asked.ReplicationFactor)
 	return found, createdAsAsked(asked, found) == nil && topicconfig.Diff(asked.Settings, found.Overrides()).Empty()
 }
 
-// createdAsAsked compares a new topic with what was asked for; what was left to the cluster may be
-// anything.
+// createdAsAsked compares a new topic with the request, ignoring values that were left to the cluster.
 func createdAsAsked(asked NewTopic, created Topic) error {
 	for _, count := range []struct {
 		what         string
@@ -146,30 +149,32 @@ func createdAsAsked(asked NewTopic, created Topic) error {
 			return &NotKeptError{Topic: asked.Name, Key: count.what, Wanted: &wanted, Actual: &actual}
 		}
 	}
+
 	if lost := notKept(asked.Name, topicconfig.Change{Set: asked.Settings}, created.Entries); lost != nil {
 		return lost
 	}
+
 	return nil
 }
 
-// lostAnswers knows when a connection last broke under a request. The cluster may then refuse as
-// existing what it has just created for us: the client library sends a creation again whose connection
-// broke, and a broker that loses the controller does the same by itself.
+// lostAnswers records when a connection last failed during a request. After that, TOPIC_ALREADY_EXISTS may refer to our
+// own topic: the client library resends a request whose connection failed, and so does a broker that loses the
+// controller.
 type lostAnswers struct {
-	last, creation atomic.Int64 // Unix milliseconds; of any request, and of a creation
+	last, creation atomic.Int64 // Unix milliseconds, for any request and for CreateTopics
 }
 
 const (
-	// handedOnTwice is less than a broker needs to find another controller, and more than most
-	// clusters take to create a topic.
+	// handedOnTwice is shorter than a broker needs to find a new controller, and longer than most clusters need to
+	// create a topic.
 	handedOnTwice = 250 * time.Millisecond
-	// unquiet is for how long a cluster is not trusted after a connection broke: longer than
-	// controllers need to follow one another.
+	// unquiet is how long after a connection failure requests may still be duplicated. It exceeds a controller
+	// failover.
 	unquiet = 30 * time.Second
 )
 
-// OnBrokerE2E is called by the client library after each request to a broker. Bootstrap servers do not count: the
-// first that answers ends the requests to the others.
+// OnBrokerE2E is called by the client library after each request. Bootstrap servers are ignored, because the first
+// response cancels the requests to the others.
 func (l *lostAnswers) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, e2e kgo.BrokerE2E) {
 	if e2e.BytesWritten > 0 && e2e.Err() != nil && !isSeed(meta) {
 		l.note()
@@ -179,10 +184,10 @@ func (l *lostAnswers) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, e2e kgo.Br
 	}
 }
 
-// note notes a request without an answer, which a broker may have done.
+// note records a request that got no response but may have been executed.
 func (l *lostAnswers) note() { l.last.Store(time.Now().UnixMilli()) }
 
-// mayRepeat reports whether a creation which was sent at a time may have been done twice.
+// mayRepeat reports whether a request sent at the given time may have been executed twice.
 func (l *lostAnswers) mayRepeat(sent time.Time) bool {
 	return time.Since(sent) >= handedOnTwice || time.Since(time.UnixMilli(l.last.Load())) < unquiet
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// A topic that the cluster created just before all of it went away is looked for as long as the creation may take, also
-// where that is several times as long as a request.
+// If the cluster creates a topic just before a full outage, Create looks for it until its context ends, even beyond the
+// request timeout.
 func TestCreate_FindsItsTopicAfterALongOutage(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -24,7 +24,6 @@ func TestCreate_FindsItsTopicAfterALongOutage(t *testing.T) {
 	}
 }
 
-// All topics that seem to be gone cost one question to each broker.
 func TestBrokerWith_AsksEachBrokerOnce(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -35,6 +34,7 @@ func TestBrokerWith_AsksEachBrokerOnce(t *testing.T) {
 			t.Errorf("%s: %q", topic, got)
 		}
 	}
+
 	if n := fake.Requests()["Metadata"]; n != 3 {
 		t.Errorf("%d requests to 3 brokers", n)
 	}

@@ -14,34 +14,31 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Defaults are what a new topic gets for what its creation leaves out.
+// Defaults are the values that a new topic gets unless it specifies its own.
 type Defaults struct {
-	// Partitions and ReplicationFactor are num.partitions and
-	// default.replication.factor; 0 where nobody could be asked.
+	// Partitions and ReplicationFactor are num.partitions and default.replication.factor, or 0 if unknown.
 	Partitions, ReplicationFactor int64
-	// Settings are the topic settings. Empty where nobody could be asked.
+	// Settings are the default topic settings, or empty if unknown.
 	Settings topicconfig.Settings
-	// Denied is why Settings are empty, where that is a right that is missing; else nil.
+	// Denied is the authorization error that left Settings empty, if any.
 	Denied *Error
 
-	entries map[string]Entry // the controller's own list of settings
+	entries map[string]Entry // the settings that the controller reported
 }
 
-// probeName ends the name of the topic whose creation is asked for and never done.
-// No principal needs a right to it: a refusal only means to ask a broker instead.
+// probeName is the suffix of the topic name in the validate-only request for defaults. It requires no permission: if
+// the request is denied, the defaults come from a broker.
 const probeName = "kafkastorage-defaults-probe"
 
-// defaults asks the controller what a topic without any settings would get, by a
-// validate-only create. Its answer carries the controller's own static values,
-// which are the ones that count (in KRaft they may differ from a broker's file)
-// and which DescribeConfigs of a broker need not show. Where that is refused (by
-// a policy, for want of a right, or because the cluster is too old to answer with
-// settings), a broker's settings are the next best. Who may change nothing asks for
-// no creation, not even with validate-only: authorizers log and count refusals.
+// defaults sends a validate-only CreateTopics request without settings. The response has the controller's static
+// defaults, which are the effective ones and in KRaft may differ from what a broker reports. If a policy or an ACL
+// rejects the request, or the cluster is too old to return settings, a broker's settings are the fallback. A read-only
+// principal skips the request, because authorizers log and count denials.
 func (c *Client) defaults(ctx context.Context, snapshot *Snapshot) (Defaults, error) {
 	if snapshot.ReadOnly {
 		return c.defaultsFromBroker(ctx, snapshot, Defaults{})
 	}
+
 	var defaults Defaults
 	var err error
 	for _, name := range c.probeNames(snapshot) {
@@ -49,18 +46,21 @@ func (c *Client) defaults(ctx context.Context, snapshot *Snapshot) (Defaults, er
 			break
 		}
 	}
+
 	if err == nil && len(defaults.Settings) > 0 {
 		return defaults, nil
 	}
+
 	var answered *Error
 	if err != nil && !errors.As(err, &answered) {
 		return Defaults{}, err
 	}
+
 	return c.defaultsFromBroker(ctx, snapshot, defaults)
 }
 
-// probeNames are names to ask for: a team may often create topics only under a
-// prefix, which is the configured one, or that of a topic which it may create.
+// probeNames returns the topic names to try. A team can often create topics only under a prefix, so the names start
+// with the configured prefix or with a topic on which the principal has Create.
 func (c *Client) probeNames(snapshot *Snapshot) []string {
 	names := []string{c.config.TopicPrefix + probeName}
 	for _, name := range snapshot.TopicNames() {
@@ -68,60 +68,63 @@ func (c *Client) probeNames(snapshot *Snapshot) []string {
 			return append(names, name+"-"+probeName)
 		}
 	}
+
 	return names
 }
 
-// defaultsFromCreate sends the validate-only create.
 func (c *Client) defaultsFromCreate(ctx context.Context, name string) (Defaults, error) {
 	probe := NewTopic{Name: name, Partitions: -1, ReplicationFactor: -1}
 	topic, err := c.sendCreate(ctx, probe, true)
 	if err != nil {
 		return Defaults{}, err
 	}
+
 	defaults := Defaults{Partitions: topic.Partitions, ReplicationFactor: topic.ReplicationFactor}
 	if _, whole := topic.Entries[topicconfig.RetentionBytes]; whole {
 		defaults.Settings, defaults.entries = topic.Effective(), topic.Entries
 	}
+
 	return defaults, nil
 }
 
-// defaultsFromBroker reads a broker's settings and fills what known leaves open.
+// defaultsFromBroker completes known from a broker's settings.
 func (c *Client) defaultsFromBroker(ctx context.Context, snapshot *Snapshot, known Defaults) (Defaults, error) {
 	values, err := c.brokerSettings(ctx, snapshot)
 	var refused *Error
 	switch {
 	case errors.As(err, &refused):
-		if errors.Is(err, kerr.ClusterAuthorizationFailed) { // a broker's settings are the cluster's
+		if errors.Is(err, kerr.ClusterAuthorizationFailed) { // broker settings require a cluster permission
 			known.Denied = refused
 		}
-		return known, nil // whoever needs a default falls back to the platform's constants
+		return known, nil // callers fall back to the platform's defaults
 	case err != nil:
 		return Defaults{}, err
 	case values == nil:
 		return known, nil
 	}
+
 	known.Settings = topicconfig.FromBroker(values)
 	known.Partitions = firstNumber(known.Partitions, values[topicconfig.NumPartitions])
 	known.ReplicationFactor = firstNumber(known.ReplicationFactor, values[topicconfig.DefaultReplicationFactor])
 	return known, nil
 }
 
-// firstNumber keeps a known number, else reads the text; 0 where neither is one.
+// firstNumber returns known if it is positive, or else the positive number in text, or else 0.
 func firstNumber(known int64, text string) int64 {
 	if known > 0 {
 		return known
 	}
+
 	n, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || n < 1 {
 		return 0
 	}
+
 	return n
 }
 
-// everyKafka are settings that every Kafka lists which this client can talk to
-// (LogConfig of Apache Kafka 2.3, the first with incremental alters). A list
-// without one of them is some service's selection and no proof that a setting
-// which it lacks would be refused.
+// everyKafka are the settings that every supported Kafka lists (LogConfig of Apache Kafka 2.3, the first with
+// IncrementalAlterConfigs). A service that omits one of them lists only a subset, so it may accept unlisted settings.
 var everyKafka = []string{
 	topicconfig.CleanupPolicy, "compression.type", "delete.retention.ms", "file.delete.delay.ms",
 	"flush.messages", "flush.ms", "index.interval.bytes", "max.compaction.lag.ms", "max.message.bytes",
@@ -130,15 +133,14 @@ var everyKafka = []string{
 	topicconfig.SegmentIndexBytes, "segment.jitter.ms", "segment.ms", "unclean.leader.election.enable",
 }
 
-// declare gathers the settings that the cluster lists for topics, with the type
-// that it gives each: those of any topic, and those of the controller's answer
-// about a new one, which can differ while brokers are upgraded. nil where the
-// cluster lists none, or not all.
+// declare returns the topic settings that the cluster lists, with their types. It merges those of existing topics with
+// the controller's, which can differ during a rolling upgrade. It returns nil if the list is incomplete.
 func (s *Snapshot) declare() map[string]topicconfig.Type {
 	declared := map[string]topicconfig.Type{}
 	for key := range s.Defaults.entries {
 		declared[key] = topicconfig.Text
 	}
+
 	for _, topic := range s.Topics {
 		for key, entry := range topic.Entries {
 			if entry.Type != topicconfig.Text || declared[key] == topicconfig.Text {
@@ -146,16 +148,18 @@ func (s *Snapshot) declare() map[string]topicconfig.Type {
 			}
 		}
 	}
+
 	for _, key := range everyKafka {
 		if _, listed := declared[key]; !listed {
 			return nil
 		}
 	}
+
 	return declared
 }
 
-// declaredTypes are the types that DescribeConfigs names from version 3 on (KIP-569).
-// Others, such as PASSWORD and CLASS, are text.
+// declaredTypes maps the types that DescribeConfigs reports from version 3 on (KIP-569). Others, such as PASSWORD and
+// CLASS, are treated as strings.
 var declaredTypes = map[kmsg.ConfigType]topicconfig.Type{
 	kmsg.ConfigTypeBoolean: topicconfig.Bool,
 	kmsg.ConfigTypeInt:     topicconfig.Int,

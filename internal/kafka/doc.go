@@ -1,20 +1,19 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package kafka talks to the cluster. No other package of the provider imports franz-go.
+// Package kafka reads and changes a Kafka cluster. No other package of the provider imports franz-go.
 //
-// A [Client] connects late: making one does no I/O, so a configuration that only uses functions needs no broker. The
-// first contact is one for the process, and so is the first reading, the [Snapshot]: every topic with its partitions,
-// replicas and settings, the brokers, and what a new topic would get. Numbers in plans come from that snapshot and
-// from nothing later, so writes never refresh it.
+// A [Client] connects lazily, so a configuration that only uses functions needs no broker. It bootstraps once per
+// process and takes one [Snapshot] of the topics, the brokers and the defaults for new topics. Planned values come only
+// from that snapshot, so writes never refresh it.
 //
-// Every request goes through one loop (send.go): a broker that gives no answer leaves time for another one, within
-// the request timeout. A write goes again while Kafka calls its answer retriable, and ends when the cluster shows
-// what was written (change.go). Once a write is on its way its answer is waited for, also when the caller's context
-// ends: what the cluster has done must reach the state. A creation whose answer was lost is recognised and not done
-// twice (create.go).
+// Requests that any broker can serve go through one loop (send.go), which fails over to another broker within the
+// request timeout. Requests to every broker, such as for offsets and log directories, bypass it. A write is retried on
+// retriable errors and returns when the cluster shows the result (change.go). Once a write is sent, the client waits
+// for the response even if the caller's context ends, because the result must reach the Terraform state. A creation
+// whose response was lost is detected and not repeated (create.go).
 //
-// Failure comes in two kinds. An [*Error] is the cluster's answer: the request, the topic, Kafka's code by name, the
-// broker's own words and its address. An [*UnreachableError] means that no answer came in time; its cause is a
-// [*ConnectError] where connecting failed, in words for the user (connect.go).
+// There are two kinds of failure. An [*Error] is an error response, with the request, topic, error code, message and
+// broker. An [*UnreachableError] means that no response arrived in time. If connecting failed, its cause is a
+// [*ConnectError] with advice for the user (connect.go).
 package kafka

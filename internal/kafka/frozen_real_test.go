@@ -20,16 +20,17 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// A frozen broker keeps its connections and says nothing. Clients that know no other server turn to the others in time,
-// also those that take it for the controller: metadata names any broker, so a third of them do. One may have bad luck
-// three times, as it asks any broker who is there; without that question, four to six of twelve fail.
+// A frozen broker keeps its connections open and never responds. Clients that bootstrapped from it must fail over in
+// time, including the third of them that take it for the controller, since metadata names a random broker. One client
+// may fail by picking it three times to refresh the seeds; without that refresh, four to six of twelve fail.
 func TestRealClient_SurvivesAFrozenBroker(t *testing.T) {
 	cluster := kafkatest.StartSeparate(t, kafkatest.RealOptions{
-		Nodes: 3, Config: map[string]string{"broker.session.timeout.ms": "2000"}, // less than an attempt takes
+		Nodes: 3, Config: map[string]string{"broker.session.timeout.ms": "2000"}, // shorter than one attempt
 	})
+
 	cluster.AwaitWhole(t.Context(), t)
 	servers := strings.Split(cluster.Bootstrap(), ",")
-	frozen := int(activeController(t, servers)) % 3 // the node after it, counted from 0
+	frozen := int(activeController(t, servers)) % 3 // the zero-based index of the next node
 	clients := map[string]*kafka.Client{}
 	for i := range 12 {
 		client := over(t, 12*time.Second, nil, servers[frozen])
@@ -38,9 +39,11 @@ func TestRealClient_SurvivesAFrozenBroker(t *testing.T) {
 		}
 		clients[fmt.Sprintf("t%02d", i)] = client
 	}
+
 	if err := cluster.Nodes()[frozen].Signal(syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
+
 	var failed atomic.Int32
 	together(len(clients), func(name string) {
 		topic := asked(name)
@@ -50,12 +53,13 @@ func TestRealClient_SurvivesAFrozenBroker(t *testing.T) {
 			failed.Add(1)
 		}
 	})
+
 	if n := failed.Load(); n > 1 {
 		t.Errorf("%d of %d clients gave up", n, len(clients))
 	}
 }
 
-// activeController returns the id of the node that leads the quorum. Metadata names any broker.
+// activeController returns the ID of the quorum leader. Metadata would name a random broker.
 func activeController(t *testing.T, servers []string) int32 {
 	t.Helper()
 	client, err := kgo.NewClient(kgo.SeedBrokers(servers...))
@@ -63,6 +67,7 @@ func activeController(t *testing.T, servers []string) int32 {
 		t.Fatal(err)
 	}
 	defer client.Close()
+
 	request := kmsg.NewPtrDescribeQuorumRequest()
 	topic := kmsg.NewDescribeQuorumRequestTopic()
 	topic.Topic, topic.Partitions = "__cluster_metadata", []kmsg.DescribeQuorumRequestTopicPartition{{}}
@@ -71,5 +76,6 @@ func activeController(t *testing.T, servers []string) int32 {
 	if err != nil || len(answer.Topics) == 0 {
 		t.Fatal(err, answer)
 	}
+
 	return answer.Topics[0].Partitions[0].LeaderID
 }

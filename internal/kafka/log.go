@@ -16,30 +16,32 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// levelTrace is for the client library's own lines.
+// levelTrace is the level of the client library's log messages.
 const levelTrace = slog.LevelDebug - 4
 
-// eventLog logs what happens between the client and the brokers. It is a hook and the logger of the client library.
+// eventLog logs connections and requests. It serves as both a hook and the logger of the client library.
 type eventLog struct {
 	to      *slog.Logger
-	secrets []Secret // errors may repeat what was sent
+	secrets []Secret // errors may echo credentials
 }
 
-// write logs names and values in turn. A context without values stands for no call in particular.
+// write logs a message with alternating keys and values. Use a background context for events outside a Terraform call.
 func (l *eventLog) write(ctx context.Context, level slog.Level, message string, fields ...any) {
 	if !l.to.Enabled(ctx, level) {
 		return
 	}
+
 	for i, field := range fields {
 		if took, ok := field.(time.Duration); ok {
 			field = took.Round(time.Millisecond)
 		}
 		fields[i] = redact(fmt.Sprint(field), l.secrets)
 	}
+
 	l.to.Log(ctx, level, redact(message, l.secrets), fields...)
 }
 
-// event logs the end of a request or of an attempt to connect. What the client itself has given up is no event.
+// event logs the result of a request or connection attempt, unless the client itself canceled it.
 func (l *eventLog) event(done, failed string, err error, fields ...any) {
 	switch {
 	case err == nil:
@@ -52,24 +54,24 @@ func (l *eventLog) event(done, failed string, err error, fields ...any) {
 // OnBrokerE2E is called by the client library after each request to a broker.
 func (l *eventLog) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, e2e kgo.BrokerE2E) {
 	if slices.Contains([]kmsg.Key{kmsg.ApiVersions, kmsg.SASLHandshake, kmsg.SASLAuthenticate}, kmsg.Key(key)) {
-		return // parts of connecting
+		return // logged as part of the connection
 	}
 	l.event("Kafka answered", "Kafka did not answer", e2e.Err(),
 		"request", kmsg.NameForKey(key), "broker", brokerName(meta), "took", e2e.DurationE2E(), "bytes", e2e.BytesRead)
 }
 
-// OnBrokerConnect is called by the client library after each attempt, which includes the login.
+// OnBrokerConnect is called by the client library after each connection attempt, including authentication.
 func (l *eventLog) OnBrokerConnect(meta kgo.BrokerMetadata, took time.Duration, _ net.Conn, err error) {
 	l.event("Connected to Kafka", "Could not connect to Kafka", err, "broker", brokerName(meta), "took", took)
 }
 
-// OnBrokerThrottle is called by the client library after an answer that asks to wait.
+// OnBrokerThrottle is called by the client library after a throttled response.
 func (l *eventLog) OnBrokerThrottle(meta kgo.BrokerMetadata, interval time.Duration, _ bool) {
 	l.write(context.Background(), slog.LevelWarn, "Kafka throttles this client",
 		"broker", brokerName(meta), "for", interval)
 }
 
-// Level tells the client library whether to write lines at all.
+// Level implements [kgo.Logger].
 func (l *eventLog) Level() kgo.LogLevel {
 	if l.to.Enabled(context.Background(), levelTrace) {
 		return kgo.LogLevelDebug
@@ -77,7 +79,7 @@ func (l *eventLog) Level() kgo.LogLevel {
 	return kgo.LogLevelNone
 }
 
-// Log takes a line of the client library.
+// Log implements [kgo.Logger].
 func (l *eventLog) Log(_ kgo.LogLevel, message string, fields ...any) {
 	l.write(context.Background(), levelTrace, message, fields...)
 }

@@ -17,21 +17,22 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// logged makes a client that logs everything, and takes one reading of the cluster.
+// logged takes a snapshot with a client that logs at every level.
 func logged(t *testing.T, config kafka.Config) string {
 	t.Helper()
-	var text bytes.Buffer // the handler locks it; Close ends what writes
+	var text bytes.Buffer // the handler serializes writes, and Close stops the writers
 	config.Logger = slog.New(slog.NewTextHandler(&text, &slog.HandlerOptions{Level: slog.LevelDebug - 4}))
 	client, err := kafka.New(config)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	_, _ = client.Snapshot(deadline(t, 10*time.Second))
 	client.Close()
 	return text.String()
 }
 
-// Whatever secret a login has, and whoever repeats it in an error, it is in no line of any level.
+// No secret is logged at any level, even if an error echoes it.
 func TestLog_HasNoSecret(t *testing.T) {
 	const secret = "s3cret-of-the-login"
 	hidden := kafka.NewSecret(secret)
@@ -60,13 +61,14 @@ func TestLog_HasNoSecret(t *testing.T) {
 	}
 }
 
-// The log names the broker, the request and the time of each answer, and why something is tried again.
+// The log has the broker, request and duration of each response, and the reason for each retry.
 func TestLog_ExplainsASlowRun(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "late", 1, nil)
 	fake.Fail(t, kafkatest.Fault{
 		Request: "DescribeConfigs", Topic: "late", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2,
 	})
+
 	text := logged(t, kafka.Config{Servers: strings.Split(fake.Bootstrap(), ","), RequestTimeout: 5 * time.Second})
 	for _, want := range []string{
 		`level=DEBUG msg="Kafka answered" request=DescribeConfigs broker="broker `, " took=", " bytes=",

@@ -27,10 +27,10 @@ import (
 	"golang.org/x/oauth2/clientcredentials"
 )
 
-// Mechanism is a way to log in, as the provider block spells it.
+// Mechanism is a SASL mechanism, spelled as in the provider block.
 type Mechanism string
 
-// The mechanisms.
+// The supported mechanisms.
 const (
 	Plain       Mechanism = "plain"
 	ScramSHA256 Mechanism = "scram-sha-256"
@@ -39,26 +39,27 @@ const (
 	AWSIAM      Mechanism = "aws-iam"
 )
 
-// Mechanisms lists them.
+// Mechanisms returns the supported mechanisms.
 func Mechanisms() []Mechanism {
 	return []Mechanism{Plain, ScramSHA256, ScramSHA512, OAuthBearer, AWSIAM}
 }
 
-// ParseMechanism reads a mechanism in any of the spellings in use: Kafka's own (SCRAM-SHA-256, AWS_MSK_IAM),
-// and those with other case or other dashes.
+// ParseMechanism accepts our names and Kafka's (SCRAM-SHA-256, AWS_MSK_IAM), ignoring case and separators.
 func ParseMechanism(text string) (Mechanism, bool) {
 	bare := func(text string) string {
 		return strings.NewReplacer("-", "", "_", "", " ", "").Replace(strings.ToLower(text))
 	}
+
 	for _, mechanism := range Mechanisms() {
 		if bare(text) == bare(string(mechanism)) || bare(text) == bare(mechanism.OnTheWire()) {
 			return mechanism, true
 		}
 	}
+
 	return "", false
 }
 
-// OnTheWire is Kafka's name of the mechanism.
+// OnTheWire returns the mechanism's name in the Kafka protocol.
 func (m Mechanism) OnTheWire() string {
 	if m == AWSIAM {
 		return "AWS_MSK_IAM"
@@ -66,7 +67,7 @@ func (m Mechanism) OnTheWire() string {
 	return strings.ToUpper(string(m))
 }
 
-// SASL says how the client logs in.
+// SASL configures SASL authentication.
 type SASL struct {
 	Mechanism Mechanism
 	// Username and Password are for plain and scram.
@@ -78,19 +79,18 @@ type SASL struct {
 	AWS AWS
 }
 
-// OAuth says where the token of an OAUTHBEARER login comes from: exactly one of Token, TokenFile and TokenURL.
+// OAuth configures the token source for OAUTHBEARER. Exactly one of Token, TokenFile and TokenURL must be set.
 type OAuth struct {
-	// Token is the token itself.
+	// Token is a static token.
 	Token Secret
-	// TokenFile is a file that holds the token. It is read at each login, so that a token that is renewed in
-	// place stays valid.
+	// TokenFile is read at each authentication, so the token can be rotated in place.
 	TokenFile string
 	// TokenURL is the endpoint of the client credentials grant (RFC 6749, 4.4).
 	TokenURL string
 	// ClientID and ClientSecret are for TokenURL.
 	ClientID     string
 	ClientSecret Secret
-	// Scopes are asked for at TokenURL.
+	// Scopes are requested from TokenURL.
 	Scopes []string
 	// Extensions are sent with the token (RFC 7628, 3.1).
 	Extensions map[string]string
@@ -115,21 +115,21 @@ func (c Config) login() (sasl.Mechanism, error) {
 	case AWSIAM:
 		return &awsLogin{settings: c.SASL.AWS, timeout: c.stepTimeout()}, nil
 	}
+
 	return nil, fmt.Errorf("%q is no login mechanism", c.SASL.Mechanism)
 }
 
-// TokenError means that what the login needs could not be had, so the cluster was not asked at all.
+// TokenError means that credentials could not be obtained, so authentication was not attempted.
 type TokenError struct {
-	// From says who was asked: "the token endpoint https://…", "the file …", "AWS".
+	// From names the source, such as "the token endpoint https://…", "the file …" or "AWS".
 	From string
-	// Reason is what went wrong, without secrets.
+	// Reason describes the failure and contains no secrets.
 	Reason string
 }
 
-// Error is both.
 func (e *TokenError) Error() string { return fmt.Sprintf("no token from %s: %s", e.From, e.Reason) }
 
-// tokenSource hands out tokens. It is safe for concurrent use.
+// tokenSource provides OAuth tokens. It is safe for concurrent use.
 type tokenSource struct {
 	settings OAuth
 	http     *http.Client
@@ -138,29 +138,30 @@ type tokenSource struct {
 	cached *oauth2.Token
 }
 
-// newTokenSource makes one. At its endpoint it trusts the system's roots and the authorities of the brokers.
+// newTokenSource returns a source that trusts both the system's CAs and the brokers' CA for its endpoint.
 func newTokenSource(config Config) *tokenSource {
 	roots, err := x509.SystemCertPool()
 	if err != nil {
 		roots = x509.NewCertPool()
 	}
 	if config.TLS != nil && config.TLS.CA != "" {
-		_ = config.TLS.addAuthorities(roots) // checked before
+		_ = config.TLS.addAuthorities(roots) // New has validated it
 	}
+
 	return &tokenSource{settings: config.SASL.OAuth, http: &http.Client{
 		Timeout: config.stepTimeout(),
 		Transport: &http.Transport{
 			Proxy:             http.ProxyFromEnvironment,
 			DialContext:       (&net.Dialer{}).DialContext,
 			TLSClientConfig:   &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots},
-			DisableKeepAlives: true, // a run asks once
+			DisableKeepAlives: true, // a run usually needs one token
 		},
-		// The client's secret goes where the configuration says, and nowhere else.
+		// Never send the client secret to any URL but the configured one.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
 }
 
-// token returns a token that is valid now; a [*TokenError] says why there is none.
+// token returns a currently valid token, or a [*TokenError].
 func (s *tokenSource) token(ctx context.Context) (string, error) {
 	switch {
 	case s.settings.Token.IsSet():
@@ -175,36 +176,43 @@ func (s *tokenSource) token(ctx context.Context) (string, error) {
 		}
 		return "", &TokenError{From: fmt.Sprintf("the file %q (token_file)", s.settings.TokenFile), Reason: err.Error()}
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.cached.Valid() {
 		return s.cached.AccessToken, nil
 	}
+
 	credentials := clientcredentials.Config{
 		ClientID: s.settings.ClientID, ClientSecret: s.settings.ClientSecret.Reveal(),
 		TokenURL: s.settings.TokenURL, Scopes: s.settings.Scopes,
 	}
-	// The library asks a second time, with the secret in another place, whatever has failed; an endpoint that
-	// hangs must not cost twice.
+
+	// After any failure, the library retries with a different style of client authentication. Both attempts share one
+	// timeout.
 	ctx, cancel := context.WithTimeout(ctx, s.http.Timeout)
 	defer cancel()
+
 	token, err := credentials.Token(context.WithValue(ctx, oauth2.HTTPClient, s.http))
 	if err != nil {
 		return "", s.failed(err)
 	}
-	if !token.Expiry.IsZero() { // how long another one is good for, nobody has said: the next login asks again
+	if !token.Expiry.IsZero() { // a token with an unknown lifetime is used only once
 		s.cached = token
 	}
+
 	return token.AccessToken, nil
 }
 
-// failed says why an endpoint gave no token. Of its answer only the status and the fields of RFC 6749, 5.2 are
-// kept: the rest may be anything.
+// failed converts an endpoint's failure to a [*TokenError]. It keeps only the status and the fields of RFC 6749, 5.2,
+// because the rest of the response could contain anything.
 func (s *tokenSource) failed(err error) error {
 	failure := &TokenError{From: "the token endpoint", Reason: err.Error()}
 	if endpoint, err := url.Parse(s.settings.TokenURL); err == nil {
 		failure.From += " " + (&url.URL{Scheme: endpoint.Scheme, Host: endpoint.Host, Path: endpoint.Path}).String()
 	}
+
 	var (
 		answer *oauth2.RetrieveError
 		sent   *url.Error
@@ -214,19 +222,19 @@ func (s *tokenSource) failed(err error) error {
 		said := strings.Join([]string{answer.Response.Status, answer.ErrorCode, answer.ErrorDescription}, " ")
 		failure.Reason = "it answered " + strings.TrimSpace(said)
 	case errors.As(err, &sent):
-		failure.Reason = sent.Err.Error() // without the URL, which may hold a secret
+		failure.Reason = sent.Err.Error() // omits the URL, which may contain a secret
 	}
+
 	failure.Reason = redact(failure.Reason, []Secret{s.settings.ClientSecret})
 	return failure
 }
 
-// stepTimeout bounds one step of reaching the cluster: a connection, a token. Several fit into the time that
-// there is for all.
+// stepTimeout limits one step, such as connecting or fetching a token, so that several fit into the request timeout.
 func (c Config) stepTimeout() time.Duration {
 	return min(10*time.Second, c.RequestTimeout/3)
 }
 
-// secrets are what must not be seen in any message.
+// secrets returns the values to redact from messages.
 func (c Config) secrets() []Secret {
 	var secrets []Secret
 	if c.TLS != nil {
@@ -235,20 +243,21 @@ func (c Config) secrets() []Secret {
 	if c.Proxy != nil {
 		secrets = append(secrets, c.Proxy.Password)
 	}
+
 	if s := c.SASL; s != nil {
 		secrets = append(secrets, s.Password, s.OAuth.Token, s.OAuth.ClientSecret, s.AWS.SecretKey, s.AWS.SessionToken)
 	}
+
 	return secrets
 }
 
-// Secret is a text that nobody may see: every way to print it says "(secret)". The
-// zero value is no secret.
+// Secret is a string that always prints as "(secret)". The zero value is unset.
 type Secret struct {
-	// A pointer, because fmt prints an unexported string field without asking its type.
+	// This is a pointer because fmt prints unexported string fields without calling their methods.
 	text *string
 }
 
-// NewSecret hides a text; "" is no secret.
+// NewSecret wraps a string. An empty string yields an unset Secret.
 func NewSecret(text string) Secret {
 	if text == "" {
 		return Secret{}
@@ -256,7 +265,7 @@ func NewSecret(text string) Secret {
 	return Secret{text: &text}
 }
 
-// Reveal returns the text, for those who have to send it.
+// Reveal returns the plain value.
 func (s Secret) Reveal() string {
 	if s.text == nil {
 		return ""
@@ -264,10 +273,10 @@ func (s Secret) Reveal() string {
 	return *s.text
 }
 
-// IsSet reports whether there is a secret.
+// IsSet reports whether the secret has a value.
 func (s Secret) IsSet() bool { return s.text != nil }
 
-// hidden stands where a secret would.
+// hidden is printed in place of a secret.
 const hidden = "(secret)"
 
 // String hides the text.
@@ -279,18 +288,19 @@ func (Secret) GoString() string { return hidden }
 // MarshalText hides the text from encoders.
 func (Secret) MarshalText() ([]byte, error) { return []byte(hidden), nil }
 
-// redact takes secrets out of a text that others wrote: a broker or a token endpoint
-// may repeat what it was sent.
+// redact removes secrets from external text, because a broker or token endpoint may echo its input.
 func redact(text string, secrets []Secret) string {
 	known := make([]string, 0, len(secrets))
 	for _, secret := range secrets {
-		if len(secret.Reveal()) > 3 { // shorter ones stand in any text by chance
+		if len(secret.Reveal()) > 3 { // shorter ones would match by chance
 			known = append(known, secret.Reveal())
 		}
 	}
+
 	slices.SortFunc(known, func(a, b string) int { return cmp.Compare(len(b), len(a)) })
 	for _, secret := range known {
 		text = strings.ReplaceAll(text, secret, hidden)
 	}
+
 	return text
 }

@@ -30,16 +30,16 @@ import (
 	"github.com/twmb/franz-go/pkg/sasl"
 )
 
-// AWS says which identity signs an MSK IAM login. What is left out, AWS's default
-// chain finds: environment, shared files, web identity, container, instance.
+// AWS configures the identity for MSK IAM authentication. Empty fields fall back to the AWS SDK's default chain:
+// environment, shared files, web identity, container role and instance role.
 type AWS struct {
-	// Region is where the cluster is; "" reads it off the broker's name.
+	// Region is the cluster's region. If empty, it is taken from the broker's host name.
 	Region string
-	// Profile is a profile of the shared files.
+	// Profile selects a profile in the shared files.
 	Profile string
 	// SharedConfigFiles replace the default shared config file.
 	SharedConfigFiles []string
-	// AccessKey, SecretKey and SessionToken are fixed credentials.
+	// AccessKey, SecretKey and SessionToken are static credentials.
 	AccessKey    string
 	SecretKey    Secret
 	SessionToken Secret
@@ -47,33 +47,35 @@ type AWS struct {
 	RoleARN string
 	// RoleSessionName names the session of RoleARN.
 	RoleSessionName string
-	// ExternalID is what RoleARN's trust policy asks for.
+	// ExternalID is the external ID that the role's trust policy requires.
 	ExternalID string
-	// WebIdentityTokenFile holds a token that is good for RoleARN.
+	// WebIdentityTokenFile contains a token for assuming RoleARN.
 	WebIdentityTokenFile string
 }
 
-// awsLogin signs logins. It is safe for concurrent use.
+// awsLogin implements the AWS_MSK_IAM mechanism. It is safe for concurrent use.
 type awsLogin struct {
 	settings AWS
 	timeout  time.Duration
 
 	mu          sync.Mutex
-	region      string // of the SDK's own configuration
+	region      string // from the SDK's configuration
 	credentials *aws.CredentialsCache
 }
 
-// Name is the mechanism's.
+// Name implements [sasl.Mechanism].
 func (*awsLogin) Name() string { return AWSIAM.OnTheWire() }
 
-// Authenticate signs a login at one broker.
+// Authenticate returns the signed payload for one broker.
 func (l *awsLogin) Authenticate(ctx context.Context, address string) (sasl.Session, []byte, error) {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, l.timeout)
 	defer cancel()
+
 	told := regionOf(host)
 	keys, region, err := l.retrieve(ctx, told)
 	if err != nil {
@@ -83,6 +85,7 @@ func (l *awsLogin) Authenticate(ctx context.Context, address string) (sasl.Sessi
 		return nil, nil, &TokenError{From: "AWS", Reason: fmt.Sprintf(
 			"the region is not known. Set sasl.aws.region or AWS_REGION: the name %q does not contain it", host)}
 	}
+
 	payload, err := signLogin(ctx, keys, host, region)
 	return awsSession{}, payload, err
 }
@@ -91,19 +94,22 @@ func (l *awsLogin) Authenticate(ctx context.Context, address string) (sasl.Sessi
 func (l *awsLogin) retrieve(ctx context.Context, told string) (aws.Credentials, string, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	if l.credentials == nil {
 		if err := l.load(ctx, told); err != nil {
 			return aws.Credentials{}, "", awsFailed(err)
 		}
 	}
+
 	keys, err := l.credentials.Retrieve(ctx)
 	if err != nil {
 		return aws.Credentials{}, "", awsFailed(err)
 	}
+
 	return keys, cmp.Or(l.settings.Region, told, l.region), nil
 }
 
-// load sets the chain up.
+// load builds the credential chain.
 func (l *awsLogin) load(ctx context.Context, told string) error {
 	s := l.settings
 
@@ -114,11 +120,12 @@ func (l *awsLogin) load(ctx context.Context, told string) error {
 		}
 	}
 
-	// What the SDK would log goes to nobody: its errors come back.
+	// The SDK's log is discarded, because its errors are returned.
 	options := []func(*config.LoadOptions) error{
 		config.WithLogger(logging.Nop{}),
 		config.WithDefaultRegion(told), // for requests to STS
 	}
+
 	if s.Profile != "" {
 		options = append(options, config.WithSharedConfigProfile(s.Profile))
 	}
@@ -129,13 +136,16 @@ func (l *awsLogin) load(ctx context.Context, told string) error {
 		options = append(options, config.WithCredentialsProvider(
 			credentials.NewStaticCredentialsProvider(s.AccessKey, s.SecretKey.Reveal(), s.SessionToken.Reveal())))
 	}
+
 	if s.Region != "" {
 		options = append(options, config.WithRegion(s.Region))
 	}
+
 	loaded, err := config.LoadDefaultConfig(ctx, options...)
 	if err != nil {
 		return err
 	}
+
 	l.region = loaded.Region
 	provider := loaded.Credentials
 	switch {
@@ -152,30 +162,33 @@ func (l *awsLogin) load(ctx context.Context, told string) error {
 			}
 		})
 	}
+
 	l.credentials = aws.NewCredentialsCache(provider)
 	return nil
 }
 
-// awsFailed puts the SDK's long chain of errors into one sentence.
+// awsFailed condenses the SDK's error chain into one sentence.
 func awsFailed(err error) error {
 	var api smithy.APIError
 	if errors.As(err, &api) {
 		return &TokenError{From: "AWS", Reason: fmt.Sprintf("%s: %s", api.ErrorCode(), api.ErrorMessage())}
 	}
-	// The SDK says of each of its layers that it could not refresh.
+
+	// Every layer of the SDK adds this phrase.
 	reason := strings.ReplaceAll(err.Error(), "failed to refresh cached credentials, ", "")
-	if strings.Contains(reason, "no EC2 IMDS role found") { // the last link of the chain: an instance's own role
+	if strings.Contains(reason, "no EC2 IMDS role found") { // the instance role is the last source in the chain
 		reason = "there are no credentials: set access_key, profile, role_arn or web_identity_token_file " +
 			"in sasl.aws, or AWS's own variables or shared files (" + reason + ")"
 	}
+
 	return &TokenError{From: "AWS", Reason: reason}
 }
 
-// emptyPayload is the SHA-256 of nothing, in hexadecimal.
+// emptyPayload is the SHA-256 hash of the empty string.
 const emptyPayload = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
 
-// signLogin builds the login as the service reads it: a presigned request, its query
-// as an object (the README of aws-msk-iam-auth, "Authentication payload").
+// signLogin returns the query parameters of a presigned request as a JSON object (README of aws-msk-iam-auth,
+// "Authentication payload"). franz-go's AWS mechanism is not used because it accepts no configured region.
 func signLogin(ctx context.Context, keys aws.Credentials, host, region string) ([]byte, error) {
 	query := url.Values{"Action": {"kafka-cluster:Connect"}, "X-Amz-Expires": {"900"}}
 	unsigned := url.URL{Scheme: "kafka", Host: host, Path: "/", RawQuery: query.Encode()}
@@ -183,25 +196,29 @@ func signLogin(ctx context.Context, keys aws.Credentials, host, region string) (
 	if err != nil {
 		return nil, err
 	}
+
 	signed, _, err := v4.NewSigner().PresignHTTP(ctx, keys, request, emptyPayload, "kafka-cluster", region, time.Now())
 	if err != nil {
 		return nil, err
 	}
+
 	parsed, err := url.Parse(signed)
 	if err != nil {
 		return nil, err
 	}
+
 	payload := map[string]string{"version": "2020_10_22", "host": host, "user-agent": softwareName}
 	for name, values := range parsed.Query() {
 		payload[strings.ToLower(name)] = values[0]
 	}
+
 	return json.Marshal(payload)
 }
 
-// awsSession ends after the broker's first word.
+// awsSession completes with the broker's first response.
 type awsSession struct{}
 
-// Challenge takes the broker's answer, which is never empty.
+// Challenge accepts any non-empty response.
 func (awsSession) Challenge(answer []byte) (bool, []byte, error) {
 	if len(answer) == 0 {
 		return false, nil, errors.New("the broker's answer to the signed login is empty")
@@ -209,11 +226,10 @@ func (awsSession) Challenge(answer []byte) (bool, []byte, error) {
 	return true, nil, nil
 }
 
-// region is the form of a region's name, such as us-gov-west-1.
+// region matches an AWS region name, such as us-gov-west-1.
 var region = regexp.MustCompile(`^[a-z]+(-[a-z0-9]+)+-[0-9]+$`)
 
-// regionOf reads the region off a broker's name, such as
-// b-1.orders.a1b2c3.c2.kafka.eu-west-1.amazonaws.com; "" where it tells none.
+// regionOf returns the region in a host name such as b-1.orders.a1b2c3.c2.kafka.eu-west-1.amazonaws.com, or "".
 func regionOf(host string) string {
 	name := strings.TrimSuffix(strings.ToLower(host), ".")
 	for _, suffix := range []string{".amazonaws.com", ".amazonaws.com.cn"} {
@@ -221,11 +237,13 @@ func regionOf(host string) string {
 		if !ok {
 			continue
 		}
+
 		for _, label := range slices.Backward(strings.Split(prefix, ".")) {
 			if region.MatchString(label) {
 				return label
 			}
 		}
 	}
+
 	return ""
 }

@@ -23,15 +23,15 @@ import (
 	"time"
 )
 
-// verifyLogin checks a signed login as AWS publishes it: "Create a signed AWS API
-// request" in the IAM User Guide (Signature Version 4), for a request whose signature
-// stands in the query, and the payload's form in the README of aws-msk-iam-auth. It
-// shares no code with what signs.
+// verifyLogin verifies a payload independently of the signing code. It follows "Create a signed AWS API request" in the
+// IAM User Guide (Signature Version 4, with the signature in the query) and the payload format in the README of
+// aws-msk-iam-auth.
 func verifyLogin(payload []byte, secret, region string, now time.Time) (accessKey string, err error) {
 	fields := map[string]string{}
 	if err := json.Unmarshal(payload, &fields); err != nil {
 		return "", err
 	}
+
 	stamp := now.UTC().Format("20060102T150405Z")
 	for name, want := range map[string]string{
 		"version": "2020_10_22", "action": "kafka-cluster:Connect", "x-amz-algorithm": "AWS4-HMAC-SHA256",
@@ -41,10 +41,12 @@ func verifyLogin(payload []byte, secret, region string, now time.Time) (accessKe
 			return "", fmt.Errorf("%s = %q, want %q", name, fields[name], want)
 		}
 	}
+
 	accessKey, scope, _ := strings.Cut(fields["x-amz-credential"], "/")
 	if want := stamp[:8] + "/" + region + "/kafka-cluster/aws4_request"; scope != want {
 		return "", fmt.Errorf("scope %q, want %q", scope, want)
 	}
+
 	// 1. The canonical request: every parameter but the signature, by name, URI-encoded.
 	spelled := map[string]string{
 		"action":               "Action",
@@ -55,12 +57,14 @@ func verifyLogin(payload []byte, secret, region string, now time.Time) (accessKe
 		"x-amz-security-token": "X-Amz-Security-Token",
 		"x-amz-signedheaders":  "X-Amz-SignedHeaders",
 	}
+
 	var query []string
 	for name, value := range fields {
 		if parameter, ok := spelled[name]; ok {
 			query = append(query, uriEncode(parameter)+"="+uriEncode(value))
 		}
 	}
+
 	slices.Sort(query)
 	nothing := sha256.Sum256(nil)
 	canonical := strings.Join([]string{
@@ -75,13 +79,15 @@ func verifyLogin(payload []byte, secret, region string, now time.Time) (accessKe
 		mac.Write([]byte(part))
 		key = mac.Sum(nil)
 	}
+
 	if got := fields["x-amz-signature"]; got != hex.EncodeToString(key) {
 		return "", fmt.Errorf("signature %s, want %s", got, hex.EncodeToString(key))
 	}
+
 	return accessKey, nil
 }
 
-// uriEncode is the guide's UriEncode: everything but unreserved characters.
+// uriEncode implements the guide's UriEncode, which escapes all but the unreserved characters.
 func uriEncode(text string) string {
 	var out strings.Builder
 	for _, char := range []byte(text) {
@@ -91,10 +97,11 @@ func uriEncode(text string) string {
 			fmt.Fprintf(&out, "%%%02X", char)
 		}
 	}
+
 	return out.String()
 }
 
-// quietAWS keeps the machine's own identity out of a test.
+// quietAWS isolates a test from the machine's AWS credentials.
 func quietAWS(t *testing.T) {
 	t.Helper()
 	for _, name := range []string{
@@ -103,13 +110,13 @@ func quietAWS(t *testing.T) {
 	} {
 		t.Setenv(name, "")
 	}
+
 	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
 	t.Setenv("AWS_CONFIG_FILE", filepath.Join(t.TempDir(), "config"))
 	t.Setenv("AWS_SHARED_CREDENTIALS_FILE", filepath.Join(t.TempDir(), "credentials"))
 }
 
-// The service believes a login only if its signature is that of the published
-// algorithm, for this second, this region and this broker.
+// The signature must follow the published algorithm for the current time, region and broker.
 func TestAWSLogin_IsSignedAsPublished(t *testing.T) {
 	quietAWS(t)
 	const accessKey, secret = "AKIDEXAMPLE", "wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY"
@@ -142,18 +149,18 @@ func TestAWSLogin_IsSignedAsPublished(t *testing.T) {
 					if _, err := verifyLogin(payload, secret+"x", one.signed, time.Now()); err == nil {
 						t.Error("the verifier believes anything")
 					}
-					time.Sleep(time.Hour) // of the bubble's clock: a new login is signed anew
+					time.Sleep(time.Hour) // advances the fake clock, so the next payload needs a new signature
 				}
 			})
 		})
 	}
 }
 
-// stsServer plays AWS's token service: it gives keys to who asks rightly.
+// stsServer imitates AWS STS. It issues credentials for the requests that the callback accepts.
 func stsServer(t *testing.T, right func(url.Values) bool) {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		_ = r.ParseForm() // what cannot be parsed is not right
+		_ = r.ParseForm() // the callback rejects a malformed request
 		action := r.PostForm.Get("Action")
 		if !right(r.PostForm) {
 			w.WriteHeader(http.StatusForbidden)
@@ -177,8 +184,6 @@ func stsServer(t *testing.T, right func(url.Values) bool) {
 	t.Setenv("AWS_ENDPOINT_URL_STS", server.URL)
 }
 
-// A role is assumed with its external id and session name, or for a web identity; a
-// profile of the shared files and the default chain are found.
 func TestAWSLogin_EveryIdentity(t *testing.T) {
 	quietAWS(t)
 	const role = "arn:aws:iam::123456789012:role/topics"
@@ -207,6 +212,7 @@ func TestAWSLogin_EveryIdentity(t *testing.T) {
 		}
 		return false
 	})
+
 	fixed := AWS{Region: "eu-west-1", AccessKey: "AK", SecretKey: NewSecret("base-secret")}
 	assume := fixed
 	assume.RoleARN, assume.ExternalID, assume.RoleSessionName = role, "ext", "me"
@@ -228,11 +234,13 @@ func TestAWSLogin_EveryIdentity(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 			defer cancel()
+
 			login := &awsLogin{settings: one.settings, timeout: 10 * time.Second}
 			address := "kafka.example:9098"
 			if one.settings.SharedConfigFiles != nil {
 				address = "b-1.x.c2.kafka.eu-west-1.amazonaws.com:9098" // the only source of the region
 			}
+
 			_, payload, err := login.Authenticate(ctx, address)
 			if one.secret == "" {
 				var token *TokenError
@@ -244,10 +252,12 @@ func TestAWSLogin_EveryIdentity(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			var fields map[string]string
 			if err := json.Unmarshal(payload, &fields); err != nil {
 				t.Fatal(err)
 			}
+
 			signed, err := time.Parse("20060102T150405Z", fields["x-amz-date"])
 			if err != nil {
 				t.Fatal(err)

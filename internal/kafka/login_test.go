@@ -18,7 +18,7 @@ import (
 
 const clientSecret = "secret-of-the-client"
 
-// endpoint is a token source over an endpoint that a test answers for.
+// endpoint returns a token source whose endpoint is the given handler.
 func endpoint(t *testing.T, answer http.HandlerFunc) (source *tokenSource, asked *atomic.Int32) {
 	t.Helper()
 	asked = &atomic.Int32{}
@@ -32,7 +32,7 @@ func endpoint(t *testing.T, answer http.HandlerFunc) (source *tokenSource, asked
 	return newTokenSource(Config{RequestTimeout: 3 * time.Second, SASL: login}), asked
 }
 
-// answering writes one answer.
+// answering returns a handler with a fixed response.
 func answering(code int, contentType, body string) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", contentType)
@@ -41,8 +41,8 @@ func answering(code int, contentType, body string) http.HandlerFunc {
 	}
 }
 
-// An endpoint that gives no token is named with what it answered, within a step's time and without a secret. The
-// client's secret goes to the address that is configured: a redirect is not followed.
+// The error names the endpoint and its response, arrives within the step timeout, and contains no secret. Redirects are
+// not followed, to protect the client secret.
 func TestTokenEndpoint_WhatGivesNoTokenIsDescribed(t *testing.T) {
 	const json = "application/json"
 	const refusal = `{"error":"invalid_client","error_description":"not ` + clientSecret + `"}`
@@ -75,15 +75,15 @@ func TestTokenEndpoint_WhatGivesNoTokenIsDescribed(t *testing.T) {
 			t.Errorf("%s: took %s", want, took)
 		}
 	}
+
 	if stolen.Load() > 0 {
 		t.Error("the redirect was followed")
 	}
 }
 
-// A token is kept for as long as the endpoint says it is good, and where it says nothing, for one login: nobody knows
-// how long else.
+// A token without a stated lifetime is used only once.
 func TestTokenEndpoint_TokensAreKeptAsLongAsTheyAreGood(t *testing.T) {
-	// The last seconds do not count.
+	// A token that is about to expire is not reused.
 	for expires, want := range map[string]int32{`,"expires_in":3600`: 1, "": 3, `,"expires_in":5`: 3} {
 		source, asked := endpoint(t, answering(200, "application/json",
 			`{"access_token":"t","token_type":"Bearer"`+expires+`}`))
@@ -98,7 +98,7 @@ func TestTokenEndpoint_TokensAreKeptAsLongAsTheyAreGood(t *testing.T) {
 	}
 }
 
-// A token file is read at each login, so that who renews it renews the login; blanks around the token do not count.
+// Rereading the file allows token rotation. Surrounding whitespace is ignored.
 func TestTokenFile_IsReadAnew(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "token")
 	source := &tokenSource{settings: OAuth{TokenFile: file}}

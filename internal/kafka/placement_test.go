@@ -13,20 +13,22 @@ import (
 	"pgregory.net/rapid"
 )
 
-// apart is the difference between the most and the fewest preferred leaders of a broker.
+// apart returns the difference between the highest and the lowest number of preferred leaders per broker.
 func apart(brokers []Broker, lists [][]int64) int {
 	leads := map[int64]int{}
 	for _, broker := range brokers {
 		leads[broker.ID] = 0
 	}
+
 	for _, list := range lists {
 		leads[list[0]]++
 	}
+
 	counts := slices.Sorted(maps.Values(leads))
 	return counts[len(counts)-1] - counts[0]
 }
 
-// racksOf counts the racks of some brokers; nil is all.
+// racksOf counts the racks of the given brokers, or of all brokers if nil.
 func racksOf(brokers []Broker, list []int64) int {
 	racks := map[string]bool{}
 	for _, broker := range brokers {
@@ -34,12 +36,12 @@ func racksOf(brokers []Broker, list []int64) int {
 			racks[broker.Rack] = true
 		}
 	}
+
 	return len(racks)
 }
 
-// Every list has the wanted length with different brokers; raising keeps all replicas and lowering adds none, so
-// nothing moves without need; racks are as many as they can be; leaders get no less even; and the same input gives
-// the same output.
+// Every partition gets the requested number of distinct brokers. An increase keeps all replicas and a decrease adds
+// none. Replicas span as many racks as possible, leader balance does not get worse, and the result is deterministic.
 func TestPlace_MovesAsLittleAsPossible(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		n := rapid.IntRange(1, 7).Draw(t, "brokers")
@@ -49,6 +51,7 @@ func TestPlace_MovesAsLittleAsPossible(t *testing.T) {
 			ids = append(ids, int64(i*10+1))
 			brokers = append(brokers, Broker{ID: ids[i], Rack: fmt.Sprint("r", rapid.IntRange(0, 3).Draw(t, "rack"))})
 		}
+
 		had, factor := rapid.IntRange(1, n).Draw(t, "had"), rapid.IntRange(1, n).Draw(t, "factor")
 		var partitions []Assignment
 		var lists [][]int64
@@ -59,6 +62,7 @@ func TestPlace_MovesAsLittleAsPossible(t *testing.T) {
 				Partition: int64(i), Replicas: list, InSync: list, Leader: list[0],
 			})
 		}
+
 		got := place(partitions, brokers, factor)
 		for i, list := range got {
 			different := len(slices.Compact(slices.Sorted(slices.Values(list))))
@@ -66,11 +70,13 @@ func TestPlace_MovesAsLittleAsPossible(t *testing.T) {
 				had == factor && !slices.Equal(lists[i], list) {
 				t.Fatalf("%v -> %v", lists[i], list)
 			}
+
 			possible := min(factor, racksOf(brokers, nil), racksOf(brokers, lists[i])+max(0, factor-had))
 			if racksOf(brokers, list) != possible {
 				t.Fatalf("%v -> %v: %d racks are possible (%v)", lists[i], list, possible, brokers)
 			}
 		}
+
 		if before, after := apart(brokers, lists), apart(brokers, got); after > max(1, before) {
 			t.Fatalf("leaders are %d apart, were %d: %v -> %v", after, before, lists, got)
 		}
@@ -80,8 +86,8 @@ func TestPlace_MovesAsLittleAsPossible(t *testing.T) {
 	})
 }
 
-// A cluster that grew from one broker to three: all partitions lie on the first. Raising spreads replicas, and leaders
-// too, since no data moves for that.
+// In a cluster that grew from one broker to three, all partitions are on the first. An increase spreads the replicas,
+// and also the leaders, which moves no data.
 func TestPlace_SpreadsWhatASingleBrokerHeld(t *testing.T) {
 	brokers := []Broker{{ID: 1}, {ID: 2}, {ID: 3}}
 	partitions := slices.Repeat([]Assignment{{Replicas: []int64{1}, InSync: []int64{1}, Leader: 1}}, 6)
@@ -92,8 +98,8 @@ func TestPlace_SpreadsWhatASingleBrokerHeld(t *testing.T) {
 	}
 }
 
-// What is not in sync, or dead, goes first, even if it is the preferred leader; what leads now stays where racks do
-// not need its place.
+// Offline and out-of-sync replicas are removed first, even the preferred leader. The current leader stays unless rack
+// awareness requires otherwise.
 func TestPlace_DropsWhatIsNotInSyncAndKeepsTheLeader(t *testing.T) {
 	brokers := []Broker{{ID: 1, Rack: "a"}, {ID: 2, Rack: "b"}, {ID: 3, Rack: "b"}}
 	for _, c := range []struct {

@@ -17,9 +17,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// A quota of two topics a second (KIP-599) lets a burst through and refuses what is
-// beyond it. All are created in the end, ten at a time as Terraform does it, although that takes longer than a request
-// may.
+// A quota of two topics per second (KIP-599) allows a burst and throttles the rest. With Terraform's parallelism of
+// ten, all topics are eventually created, although that exceeds the request timeout.
 func TestRealCreate_WaitsForTheMutationQuota(t *testing.T) {
 	t.Parallel()
 	const topics, timeout = 60, 10 * time.Second
@@ -33,10 +32,12 @@ func TestRealCreate_WaitsForTheMutationQuota(t *testing.T) {
 	if err != nil || altered[0].Err != nil {
 		t.Fatal(err, altered)
 	}
+
 	client := over(t, timeout, nil, strings.Split(real.Bootstrap(), ",")...)
 	if _, err := client.Snapshot(deadline(t, time.Minute)); err != nil {
 		t.Fatal(err)
 	}
+
 	ctx := deadline(t, 2*time.Minute)
 	start := time.Now()
 	together(10, func(name string) {
@@ -47,30 +48,32 @@ func TestRealCreate_WaitsForTheMutationQuota(t *testing.T) {
 			}
 		}
 	})
+
 	took := time.Since(start)
 	t.Logf("%d topics in %v", topics, took.Round(time.Millisecond))
 	if took < timeout {
 		t.Errorf("%d topics took %v: the quota held nothing back", topics, took)
 	}
+
 	listed, err := admin.ListTopics(t.Context())
 	if err != nil || len(listed) != topics {
 		t.Errorf("%d topics: %v", len(listed), err)
 	}
 
-	// Who has less time than the quota asks for gets the quota's answer in that time, and has created nothing.
+	// A caller whose deadline is shorter than the throttle time gets the throttling error in time, and creates nothing.
 	start = time.Now()
 	_, err = client.Create(deadline(t, time.Second), kafka.NewTopic{Name: "late", Partitions: 50, ReplicationFactor: 1})
-	for err == nil { // the first one beyond the quota still passes
+	for err == nil { // the first request over the quota still succeeds
 		start = time.Now()
 		later := kafka.NewTopic{Name: "later", Partitions: 1, ReplicationFactor: 1}
 		_, err = client.Create(deadline(t, time.Second), later)
 	}
+
 	if took := time.Since(start); !kafka.IsThrottled(err) || took > 3*time.Second {
 		t.Errorf("after %v: %v", took, err)
 	}
 
-	// Questions use up the quota too. The first one that is held back ends those under way, which would outlast their
-	// time.
+	// Validate-only requests also use quota. The first throttled one cancels those in flight, which would time out.
 	plan := over(t, timeout, nil, strings.Split(real.Bootstrap(), ",")...)
 	together(10, func(name string) {
 		topic := kafka.NewTopic{Name: "plan-" + name, Partitions: 50, ReplicationFactor: 1}

@@ -15,66 +15,69 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// The requests of a reassignment under the names that Kafka's documentation and its brokers' logs give
-// them.
+// Request names as they appear in Kafka's documentation and broker logs.
 const (
 	alterReassignments = "AlterPartitionReassignments"
 	listReassignments  = "ListPartitionReassignments"
 )
 
-// reassignBatch is how many partitions one request moves: far below the 10,000 records that a controller
-// writes at once (QuorumController.java, Apache Kafka 4.4).
+// reassignBatch is the number of partitions per request, well below the controller's limit of 10,000 records per
+// operation (QuorumController.java, Apache Kafka 4.4).
 const reassignBatch = 1000
 
-// Move is what happens, or is to happen, to the replicas of one partition. The replicas are broker ids.
+// Move is a planned or running reassignment of one partition. Replicas are broker IDs.
 type Move struct {
 	Partition int64
-	// Target are the replicas in the end, the preferred leader first.
+	// Target lists the final replicas, the preferred leader first.
 	Target []int64
-	// Adding and Removing are what comes and what goes.
+	// Adding and Removing are the differences from the original replicas.
 	Adding, Removing []int64
 }
 
-// String is a move in a line.
 func (m Move) String() string {
 	return fmt.Sprintf("partition %d: adding %v, removing %v", m.Partition, m.Adding, m.Removing)
 }
 
-// SetReplicationFactor gives every partition of a topic so many replicas, and waits, until the context
-// ends, that they are in sync and the surplus is gone. It moves as little as possible.
+// SetReplicationFactor reassigns a topic's partitions with minimal data movement. It waits until the new replicas are
+// in sync and the surplus ones are removed, or until ctx ends.
 //
-// A reassignment of the topic that is under way and ends at the same number is joined, so that a run goes
-// on where an interrupted one stopped; any other is somebody else's, and a [*MovingError]. A
-// [*BrokersError] says that there are too few brokers, an [*UnfinishedError] that the wait ended before
-// the move did.
+// It joins a running reassignment to the same factor, so an interrupted run can resume. Any other reassignment of the
+// topic causes a [*MovingError]. It returns a [*BrokersError] if there are too few brokers, and an [*UnfinishedError]
+// if the wait ends first.
 func (c *Client) SetReplicationFactor(ctx context.Context, name string, factor int64) error {
 	brokers, err := c.brokersFor(ctx, name, factor)
 	if err != nil {
 		return err
 	}
+
 	// Right after a change some partitions show no replicas.
 	topic, err := c.awaitReplicas(ctx, name, func(replicas int) bool { return replicas > 0 })
 	if err != nil {
 		return err
 	}
+
 	moving, err := c.listMoves(ctx)
 	if err != nil {
 		return err
 	}
+
 	var foreign []Move
 	for _, move := range moving[name] {
 		if int64(len(move.Target)) != factor {
 			foreign = append(foreign, move)
 		}
+
 		for i := range topic.Assignments {
 			if topic.Assignments[i].Partition == move.Partition {
 				topic.Assignments[i].Replicas = move.Target
 			}
 		}
 	}
+
 	if len(foreign) > 0 {
 		return &MovingError{Topic: name, Moves: foreign}
 	}
+
 	moves := newMoves(topic.Assignments, brokers, int(factor))
 	for batch := range slices.Chunk(moves, reassignBatch) {
 		err := c.write(ctx, factor, func(ctx context.Context) error { return c.sendMoves(ctx, name, batch) })
@@ -82,13 +85,15 @@ func (c *Client) SetReplicationFactor(ctx context.Context, name string, factor i
 			return err
 		}
 	}
+
 	if len(moves)+len(moving[name]) == 0 {
 		return nil
 	}
+
 	return c.awaitMoves(ctx, name, factor, append(moves, moving[name]...))
 }
 
-// newMoves are the moves that bring a topic to a replication factor.
+// newMoves returns the reassignments that bring a topic to a replication factor.
 func newMoves(partitions []Assignment, brokers []Broker, factor int) []Move {
 	var moves []Move
 	for i, target := range place(partitions, brokers, factor) {
@@ -100,23 +105,26 @@ func newMoves(partitions []Assignment, brokers []Broker, factor int) []Move {
 			})
 		}
 	}
+
 	return moves
 }
 
-// without are the elements of one list that are not in the other.
+// without returns the elements of list that are not in other.
 func without(list, other []int64) []int64 {
 	return slices.DeleteFunc(slices.Clone(list), func(id int64) bool { return slices.Contains(other, id) })
 }
 
-// brokersFor reads which brokers there are now. Those that were there and are missing for a replication
-// factor are waited for, for as long as a request may take: they restart.
+// brokersFor returns the live brokers. If the factor requires brokers that are in the snapshot but now missing, it
+// waits up to the request timeout for them to restart.
 func (c *Client) brokersFor(ctx context.Context, name string, factor int64) (brokers []Broker, err error) {
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
 	defer cancel()
+
 	err = c.retry(ctx, func() error {
 		if brokers, err = c.liveBrokers(ctx); err != nil {
 			return unlessRefused(err)
 		}
+
 		if there := int64(len(brokers)); there < factor {
 			missing := &BrokersError{Topic: name, Wanted: factor, Brokers: there}
 			if c.hadBrokers(factor) {
@@ -126,20 +134,23 @@ func (c *Client) brokersFor(ctx context.Context, name string, factor int64) (bro
 		}
 		return nil
 	})
+
 	return brokers, err
 }
 
-// awaitReplicas waits, for as long as a request may take, until the number of replicas of every partition
-// is as it should be. Brokers trail the controller by moments only.
+// awaitReplicas waits until every partition's replica count satisfies a condition. Brokers lag only briefly behind the
+// controller, so the limit is the request timeout.
 func (c *Client) awaitReplicas(
 	ctx context.Context, name string, isRight func(replicas int) bool,
 ) (topic Topic, err error) {
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
 	defer cancel()
+
 	err = c.retry(ctx, func() error {
 		if topic, err = c.lookupWhole(ctx, name); err != nil {
 			return unlessRefused(err)
 		}
+
 		for _, partition := range topic.Assignments {
 			if !isRight(len(partition.Replicas)) {
 				return passing(fmt.Errorf("partition %d has the replicas %v, and nothing moves",
@@ -148,33 +159,38 @@ func (c *Client) awaitReplicas(
 		}
 		return nil
 	})
+
 	return topic, err
 }
 
-// awaitMoves waits until nothing of the topic moves, and has the preferred leaders elected. last is what moves now.
+// awaitMoves waits until the topic's reassignments finish, and then elects the preferred leaders. last lists the
+// reassignments that are running at the start.
 func (c *Client) awaitMoves(ctx context.Context, name string, factor int64, last []Move) error {
 	err := c.retry(ctx, func() error {
 		moving, err := c.listMoves(ctx)
 		if err != nil {
 			return unlessRefused(err)
 		}
+
 		if last = moving[name]; len(last) > 0 {
 			return passing(errors.New("replicas are still being moved"))
 		}
 		return nil
 	})
+
 	var topic Topic
-	if err == nil { // a number that stays wrong now comes from somebody who has cancelled the move
+	if err == nil { // if the count stays wrong now, someone has canceled the reassignment
 		topic, err = c.awaitReplicas(ctx, name, func(replicas int) bool { return int64(replicas) == factor })
 	}
 	if err != nil {
 		return &UnfinishedError{Topic: name, Moves: last, Cause: err}
 	}
+
 	c.electPreferred(ctx, topic)
 	return nil
 }
 
-// sendMoves starts moves. Starting one that is under way already changes nothing.
+// sendMoves starts reassignments. It is idempotent.
 func (c *Client) sendMoves(ctx context.Context, name string, moves []Move) error {
 	request := kmsg.NewPtrAlterPartitionAssignmentsRequest()
 	request.TimeoutMillis = c.timeoutMillis()
@@ -188,6 +204,7 @@ func (c *Client) sendMoves(ctx context.Context, name string, moves []Move) error
 		}
 		topic.Partitions = append(topic.Partitions, partition)
 	}
+
 	request.Topics = append(request.Topics, topic)
 	response, broker, err := answerTo[*kmsg.AlterPartitionAssignmentsResponse](ctx, c, request)
 	if err == nil {
@@ -196,6 +213,7 @@ func (c *Client) sendMoves(ctx context.Context, name string, moves []Move) error
 	if err != nil {
 		return err
 	}
+
 	for _, topic := range response.Topics {
 		for _, partition := range topic.Partitions {
 			err := newError(alterReassignments, name, partition.ErrorCode, partition.ErrorMessage, broker)
@@ -204,10 +222,11 @@ func (c *Client) sendMoves(ctx context.Context, name string, moves []Move) error
 			}
 		}
 	}
+
 	return nil
 }
 
-// listMoves lists what moves in the whole cluster now, by topic.
+// listMoves returns all running reassignments, by topic.
 func (c *Client) listMoves(ctx context.Context) (map[string][]Move, error) {
 	request := kmsg.NewPtrListPartitionReassignmentsRequest()
 	request.TimeoutMillis = c.timeoutMillis()
@@ -218,43 +237,44 @@ func (c *Client) listMoves(ctx context.Context) (map[string][]Move, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	moves := map[string][]Move{}
 	for _, topic := range response.Topics {
 		for _, p := range topic.Partitions {
 			removing := brokerIDs(p.RemovingReplicas)
 			moves[topic.Topic] = append(moves[topic.Topic], Move{
 				Partition: int64(p.Partition), Adding: brokerIDs(p.AddingReplicas), Removing: removing,
-				// While a partition moves, its replicas are the old and the new ones together.
+				// During a reassignment, Replicas contains both the old and the new replicas.
 				Target: without(brokerIDs(p.Replicas), removing),
 			})
 		}
 		slices.SortFunc(moves[topic.Topic], func(a, b Move) int { return int(a.Partition - b.Partition) })
 	}
+
 	return moves, nil
 }
 
-// Moves lists what moved in the whole cluster when it was first asked for, by topic. Like the snapshot it
-// is read once per process.
+// Moves returns the reassignments that were running at the first call, by topic.
 func (c *Client) Moves(ctx context.Context) (map[string][]Move, error) {
 	return c.moves.get(func() (map[string][]Move, error) { return c.listMoves(ctx) })
 }
 
-// electPreferred gives the lead to the preferred leaders. Kafka does the same within minutes, so an
-// election that fails is no failure.
+// electPreferred triggers a preferred leader election. Errors are ignored because Kafka does the same within minutes.
 func (c *Client) electPreferred(ctx context.Context, topic Topic) {
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
 	defer cancel()
+
 	partitions := kadm.TopicsSet{}
 	for _, partition := range topic.Assignments {
 		partitions.Add(topic.Name, int32(partition.Partition))
 	}
+
 	_, _ = kadm.NewClient(c.kgo).ElectLeaders(ctx, kadm.ElectPreferredReplica, partitions)
 }
 
-// MovingError means that partitions move to a number of replicas that nobody here asked for.
+// MovingError means that a running reassignment conflicts with the requested change.
 type MovingError struct {
 	Topic string
-	// Moves are the partitions that move.
 	Moves []Move
 }
 
@@ -262,35 +282,31 @@ func (e *MovingError) Error() string {
 	return fmt.Sprintf("topic %q is being reassigned: %s", e.Topic, movesText(e.Moves))
 }
 
-// BrokersError means that there are fewer brokers than replicas are wanted.
+// BrokersError means that the replication factor exceeds the number of brokers.
 type BrokersError struct {
 	Topic string
-	// Wanted is the number of replicas, Brokers that of brokers.
+	// Wanted is the replication factor, and Brokers the number of live brokers.
 	Wanted, Brokers int64
 }
 
-// Error gives both numbers.
 func (e *BrokersError) Error() string {
 	return fmt.Sprintf("topic %q: %d replicas need as many brokers, and there are %d", e.Topic, e.Wanted, e.Brokers)
 }
 
-// UnfinishedError means that the wait for a reassignment ended before it did. The cluster goes on with it.
+// UnfinishedError means that the client stopped waiting for a reassignment. The cluster continues it.
 type UnfinishedError struct {
 	Topic string
-	// Moves are the partitions that still moved when last seen.
+	// Moves are the reassignments that were still running at the last check.
 	Moves []Move
-	// Cause is why the wait ended.
 	Cause error
 }
 
-// Error lists what is still under way.
 func (e *UnfinishedError) Error() string {
 	return fmt.Sprintf("topic %q: the reassignment has not finished (%s): %v", e.Topic, movesText(e.Moves), e.Cause)
 }
 
 func (e *UnfinishedError) Unwrap() error { return e.Cause }
 
-// movesText joins moves for an error's own text.
 func movesText(moves []Move) string {
 	var texts []string
 	for _, m := range moves {
@@ -299,15 +315,15 @@ func movesText(moves []Move) string {
 	return strings.Join(texts, "; ")
 }
 
-// place computes the replicas that give every partition so many, and moves as little as possible: a
-// partition that has too few keeps all of its own, one that has too many gets none, and one that has the
-// right number stays as it is. There must be enough brokers. The same input gives the same output.
+// place returns each partition's replicas for a replication factor, with minimal data movement: a partition only gains
+// replicas, only loses replicas, or is unchanged. The result is deterministic. There must be enough brokers.
 func place(partitions []Assignment, brokers []Broker, factor int) [][]int64 {
 	p := placement{racks: map[int64]string{}, load: map[int64]int{}, leads: map[int64]int{}}
 	for _, broker := range brokers {
 		p.brokers = append(p.brokers, broker.ID)
 		p.racks[broker.ID] = broker.Rack
 	}
+
 	slices.Sort(p.brokers)
 	for _, partition := range partitions {
 		for i, id := range partition.Replicas {
@@ -317,6 +333,7 @@ func place(partitions []Assignment, brokers []Broker, factor int) [][]int64 {
 			}
 		}
 	}
+
 	var lists [][]int64
 	for _, partition := range partitions {
 		list := slices.Clone(partition.Replicas)
@@ -324,20 +341,23 @@ func place(partitions []Assignment, brokers []Broker, factor int) [][]int64 {
 			list = append(list, p.newcomer(list))
 			p.load[list[len(list)-1]]++
 		}
+
 		for len(list) > factor {
 			leaver := p.leaver(partition, list)
 			list = slices.DeleteFunc(list, func(id int64) bool { return id == leaver })
 			p.load[leaver]--
 		}
+
 		if len(partition.Replicas) != factor {
 			p.spreadLeaders(partition, list)
 		}
 		lists = append(lists, list)
 	}
+
 	return lists
 }
 
-// placement counts what the brokers have of a topic.
+// placement tracks how one topic is distributed over the brokers.
 type placement struct {
 	brokers []int64
 	racks   map[int64]string
@@ -345,22 +365,22 @@ type placement struct {
 	leads   map[int64]int // preferred leaders
 }
 
-// newcomer picks the broker for one more replica: from the rack that the partition uses least, then the one
-// with the fewest replicas, then the next in the circle after the partition's first, which differs from
-// topic to topic.
+// newcomer picks the broker for an additional replica. It prefers the partition's least used rack, then the broker with
+// the fewest replicas, then the next broker after the partition's first replica, which varies between topics.
 func (p *placement) newcomer(list []int64) int64 {
 	start := 0
 	if len(list) > 0 {
 		start = slices.Index(p.brokers, list[0])
 	}
+
 	distance := func(id int64) int { return (slices.Index(p.brokers, id) - start + len(p.brokers)) % len(p.brokers) }
 	return slices.MinFunc(without(p.brokers, list), func(a, b int64) int {
 		return cmp.Or(p.inRackOf(a, list)-p.inRackOf(b, list), p.load[a]-p.load[b], distance(a)-distance(b))
 	})
 }
 
-// leaver picks the replica to drop: first what is dead or not in sync, then from the rack that the partition
-// uses most, the leader last, then from the broker with the most replicas.
+// leaver picks the replica to remove. It prefers one that is offline or out of sync, then the partition's most used
+// rack, then a follower, then the broker with the most replicas.
 func (p *placement) leaver(partition Assignment, list []int64) int64 {
 	stays := func(yes bool) int {
 		if yes {
@@ -368,6 +388,7 @@ func (p *placement) leaver(partition Assignment, list []int64) int64 {
 		}
 		return 0
 	}
+
 	return slices.MinFunc(list, func(a, b int64) int {
 		return cmp.Or(
 			stays(p.isInSync(partition, a))-stays(p.isInSync(partition, b)),
@@ -379,27 +400,28 @@ func (p *placement) leaver(partition Assignment, list []int64) int64 {
 	})
 }
 
-// spreadLeaders puts another replica first where its broker is the preferred leader of fewer partitions.
-// That moves no data.
+// spreadLeaders changes the preferred leader to the replica whose broker leads the fewest partitions. No data moves.
 func (p *placement) spreadLeaders(partition Assignment, list []int64) {
 	if len(partition.Replicas) > 0 {
 		p.leads[partition.Replicas[0]]--
 	}
-	able := func(id int64) bool { // what is new will be in sync in the end
+
+	able := func(id int64) bool { // new replicas will eventually be in sync
 		return p.isInSync(partition, id) || !slices.Contains(partition.Replicas, id)
 	}
+
 	first := 0
 	for i, id := range list {
 		if able(id) && (!able(list[first]) || p.leads[id] < p.leads[list[first]]) {
 			first = i
 		}
 	}
+
 	list[0], list[first] = list[first], list[0]
 	p.leads[list[0]]++
 }
 
-// inRackOf counts the replicas of a list that share a broker's rack. A broker without a rack shares that
-// with all others without one.
+// inRackOf counts the replicas in a broker's rack. Brokers without a rack count as one rack.
 func (p *placement) inRackOf(id int64, list []int64) int {
 	n := 0
 	for _, other := range list {
@@ -407,6 +429,7 @@ func (p *placement) inRackOf(id int64, list []int64) int {
 			n++
 		}
 	}
+
 	return n
 }
 

@@ -15,7 +15,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// movable is a fake cluster with one topic of two partitions, on the brokers 0 and 1.
+// movable starts a fake cluster with one topic of two partitions on brokers 0 and 1.
 func movable(t *testing.T) (*kafkatest.Fake, *kafkatest.FakeMoves) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -26,12 +26,12 @@ func movable(t *testing.T) (*kafkatest.Fake, *kafkatest.FakeMoves) {
 	return fake, moves
 }
 
-// replicas are where the topic of [movable] is.
+// replicas returns the assignment of the topic that [movable] created.
 func replicas(moves *kafkatest.FakeMoves) [][]int32 {
 	return [][]int32{moves.Replicas("t", 0), moves.Replicas("t", 1)}
 }
 
-// Raising keeps what is there, lowering drops; nothing is sent where nothing is to do.
+// An increase keeps the existing replicas, a decrease removes some, and an unchanged factor sends nothing.
 func TestSetReplicationFactor_MovesAndWaits(t *testing.T) {
 	fake, moves := movable(t)
 	client := connect(t, fake, 10*time.Second)
@@ -49,6 +49,7 @@ func TestSetReplicationFactor_MovesAndWaits(t *testing.T) {
 		if err := client.SetReplicationFactor(ctx, "t", step.factor); err != nil {
 			t.Fatal(err)
 		}
+
 		if diff := cmp.Diff(step.want, replicas(moves)); diff != "" {
 			t.Errorf("to %d:\n%s", step.factor, diff)
 		}
@@ -56,6 +57,7 @@ func TestSetReplicationFactor_MovesAndWaits(t *testing.T) {
 			t.Error("a topic that is as it should be was moved")
 		}
 	}
+
 	var few *kafka.BrokersError
 	if err := client.SetReplicationFactor(ctx, "t", 4); !errors.As(err, &few) || few.Wanted != 4 || few.Brokers != 3 {
 		t.Errorf("more replicas than brokers: %v", err)
@@ -69,6 +71,7 @@ func TestSetReplicationFactor_IncludesPartitionsJustAdded(t *testing.T) {
 	if err := client.SetPartitions(ctx, "t", 3); err != nil {
 		t.Fatal(err)
 	}
+
 	moves.Place("t", 2, 2)
 	moves.Lag(2)
 	if err := client.SetReplicationFactor(ctx, "t", 2); err != nil || len(moves.Replicas("t", 2)) != 2 {
@@ -76,19 +79,21 @@ func TestSetReplicationFactor_IncludesPartitionsJustAdded(t *testing.T) {
 	}
 }
 
-// A move to the wanted number that is under way is joined, and only what does not
-// move yet is started; a move to another number is somebody else's and stays as it is.
+// A running reassignment to the requested factor is joined, and only the remaining partitions are started. A
+// reassignment to a different factor is left alone.
 func TestSetReplicationFactor_JoinsItsOwnAndLeavesOthersAlone(t *testing.T) {
 	fake, moves := movable(t)
 	client := connect(t, fake, 10*time.Second)
 	ctx := deadline(t, 30*time.Second)
-	moves.Begin("t", 0, 2, 1) // old and new together are three, until it ends
+	moves.Begin("t", 0, 2, 1) // old and new replicas add up to three until it finishes
 	if err := client.SetReplicationFactor(ctx, "t", 2); err != nil {
 		t.Fatal(err)
 	}
+
 	if diff := cmp.Diff([][]int32{{2, 1}, {1, 0}}, replicas(moves)); diff != "" {
 		t.Error(diff)
 	}
+
 	moves.Last(-1)
 	moves.Begin("t", 1, 0, 2)
 	fake.ForgetRequests()
@@ -97,10 +102,12 @@ func TestSetReplicationFactor_JoinsItsOwnAndLeavesOthersAlone(t *testing.T) {
 	if !errors.As(err, &moving) || len(moving.Moves) != 1 {
 		t.Fatalf("%v", err)
 	}
+
 	if move := moving.Moves[0]; move.String() != "partition 1: adding [2], removing [1]" ||
 		!cmp.Equal(move.Target, []int64{0, 2}) {
 		t.Errorf("%v to %v", move, move.Target)
 	}
+
 	for kind, n := range fake.Requests() {
 		if strings.HasPrefix(kind, "Alter") || strings.HasPrefix(kind, "Incremental") {
 			t.Errorf("%d %s were sent", n, kind)
@@ -108,7 +115,7 @@ func TestSetReplicationFactor_JoinsItsOwnAndLeavesOthersAlone(t *testing.T) {
 	}
 }
 
-// A wait that ends before the move says so, and so does a move that somebody cancels.
+// Both a timeout and a canceled reassignment are reported.
 func TestSetReplicationFactor_SaysThatItHasNotEnded(t *testing.T) {
 	t.Parallel()
 	for name, prepare := range map[string]func(moves *kafkatest.FakeMoves){

@@ -14,33 +14,34 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// answerTo sends a request and returns the answer, which is of the request's own kind, with
-// the broker that gave it.
+// answerTo sends a request and returns the typed response and the name of the responding broker.
 func answerTo[Response kmsg.Response](ctx context.Context, c *Client, request kmsg.Request) (Response, string, error) {
 	var none Response
 	answer, broker, err := c.send(ctx, request)
 	if err != nil {
 		return none, "", err
 	}
+
 	response, ok := answer.(Response)
 	if !ok {
 		return none, "", anotherKind(request)
 	}
+
 	return response, broker, nil
 }
 
-// anotherKind says that an answer cannot be one to the request.
+// anotherKind returns the error for a response that does not match its request.
 func anotherKind(request kmsg.Request) error {
 	return fmt.Errorf("the answer to %s is of another kind", kmsg.NameForKey(request.Key()))
 }
 
-// timeoutMillis is how long a broker may wait for the controller over a write: less than an attempt
-// takes, so that its own word comes before the client stops listening.
+// timeoutMillis is the broker-side timeout of a write. It is shorter than one attempt, so that the broker's error
+// arrives before the client gives up.
 func (c *Client) timeoutMillis() int32 {
 	return int32(max(1, c.config.RequestTimeout.Milliseconds()/6))
 }
 
-// sendCreate sends CreateTopics for one topic. What it returns is what the answer tells (KIP-525).
+// sendCreate sends CreateTopics for one topic, and returns the topic as the response describes it (KIP-525).
 func (c *Client) sendCreate(ctx context.Context, asked NewTopic, validateOnly bool) (Topic, error) {
 	request := kmsg.NewPtrCreateTopicsRequest()
 	request.TimeoutMillis, request.ValidateOnly = c.timeoutMillis(), validateOnly
@@ -52,6 +53,7 @@ func (c *Client) sendCreate(ctx context.Context, asked NewTopic, validateOnly bo
 		config.Name, config.Value = key, kmsg.StringPtr(asked.Settings[key])
 		topic.Configs = append(topic.Configs, config)
 	}
+
 	request.Topics = append(request.Topics, topic)
 	response, broker, err := answerTo[*kmsg.CreateTopicsResponse](ctx, c, request)
 	if err != nil {
@@ -60,17 +62,20 @@ func (c *Client) sendCreate(ctx context.Context, asked NewTopic, validateOnly bo
 	if len(response.Topics) != 1 {
 		return Topic{}, anotherKind(request)
 	}
+
 	part := response.Topics[0]
 	created := Topic{
 		Name: asked.Name, ID: topicID(part.TopicID), Entries: entriesFromCreate(part.Configs),
 		Partitions: asked.Partitions, ReplicationFactor: asked.ReplicationFactor,
 	}
+
 	if part.NumPartitions > 0 { // version 5 and later
 		created.Partitions, created.ReplicationFactor = int64(part.NumPartitions), int64(part.ReplicationFactor)
 	}
-	if validateOnly && part.ErrorCode == 0 { // it could be created, and its settings not be read
+	if validateOnly && part.ErrorCode == 0 { // the principal may be unable to read the new topic's settings
 		return created, newError("DescribeConfigs", asked.Name, part.ConfigErrorCode, nil, broker)
 	}
+
 	return created, newError("CreateTopics", asked.Name, part.ErrorCode, part.ErrorMessage, broker)
 }
 
@@ -88,10 +93,11 @@ func (c *Client) sendPartitions(ctx context.Context, name string, total int64, v
 	if len(response.Topics) != 1 {
 		return anotherKind(request)
 	}
+
 	return newError("CreatePartitions", name, response.Topics[0].ErrorCode, response.Topics[0].ErrorMessage, broker)
 }
 
-// sendChange sends IncrementalAlterConfigs (KIP-339) for one topic: the differences only.
+// sendChange sends IncrementalAlterConfigs (KIP-339) for one topic.
 func (c *Client) sendChange(ctx context.Context, name string, change topicconfig.Change, validateOnly bool) error {
 	request := kmsg.NewPtrIncrementalAlterConfigsRequest()
 	request.ValidateOnly = validateOnly
@@ -106,11 +112,12 @@ func (c *Client) sendChange(ctx context.Context, name string, change topicconfig
 	if len(response.Resources) != 1 {
 		return anotherKind(request)
 	}
+
 	part := response.Resources[0]
 	return newError("IncrementalAlterConfigs", name, part.ErrorCode, part.ErrorMessage, broker)
 }
 
-// alterations are a change as IncrementalAlterConfigs takes it.
+// alterations converts a change to IncrementalAlterConfigs operations.
 func alterations(change topicconfig.Change) []kmsg.IncrementalAlterConfigsRequestResourceConfig {
 	var configs []kmsg.IncrementalAlterConfigsRequestResourceConfig
 	for _, key := range change.Set.Keys() {
@@ -118,11 +125,13 @@ func alterations(change topicconfig.Change) []kmsg.IncrementalAlterConfigsReques
 		config.Name, config.Op, config.Value = key, kmsg.IncrementalAlterConfigOpSet, kmsg.StringPtr(change.Set[key])
 		configs = append(configs, config)
 	}
+
 	for _, key := range change.Remove {
 		config := kmsg.NewIncrementalAlterConfigsRequestResourceConfig()
 		config.Name, config.Op = key, kmsg.IncrementalAlterConfigOpDelete
 		configs = append(configs, config)
 	}
+
 	return configs
 }
 
@@ -141,10 +150,11 @@ func (c *Client) sendDelete(ctx context.Context, name string) error {
 	if len(response.Topics) != 1 {
 		return anotherKind(request)
 	}
+
 	return newError("DeleteTopics", name, response.Topics[0].ErrorCode, response.Topics[0].ErrorMessage, broker)
 }
 
-// lookup reads one topic's metadata, fresh.
+// lookup reads a topic's current metadata.
 func (c *Client) lookup(ctx context.Context, name string) (Topic, error) {
 	request := kmsg.NewPtrMetadataRequest()
 	request.IncludeTopicAuthorizedOperations = true
@@ -155,13 +165,14 @@ func (c *Client) lookup(ctx context.Context, name string) (Topic, error) {
 	if err != nil {
 		return Topic{}, err
 	}
-	if len(response.Topics) != 1 { // a topic that metadata leaves out is not there
+	if len(response.Topics) != 1 { // an omitted topic does not exist
 		return Topic{}, newError("Metadata", name, kerr.UnknownTopicOrPartition.Code, nil, broker)
 	}
+
 	return topicFromMetadata(response.Topics[0]), newError("Metadata", name, response.Topics[0].ErrorCode, nil, broker)
 }
 
-// describeTopic reads one topic's settings, fresh.
+// describeTopic reads a topic's current settings.
 func (c *Client) describeTopic(ctx context.Context, name string) (map[string]Entry, error) {
 	described, err := c.describe(ctx, []string{name})
 	if err == nil {
@@ -170,33 +181,35 @@ func (c *Client) describeTopic(ctx context.Context, name string) (map[string]Ent
 	return described.entries[name], err
 }
 
-// Lookup asks for one topic by name. It exists to tell "gone" from "may not be seen", which a listing of
-// all topics cannot: the error is an [*Error] that [IsUnknownTopic] or [IsAuthorization] recognises.
+// Lookup requests one topic by name. Unlike a listing of all topics, it distinguishes a missing topic
+// ([IsUnknownTopic]) from a hidden one ([IsAuthorization]).
 func (c *Client) Lookup(ctx context.Context, name string) error {
 	_, err := c.lookup(ctx, name)
 	return err
 }
 
-// Reread reads one topic anew. It is for what the snapshot cannot show: a topic that this process has
-// written. Nothing planned may come from it, because Terraform holds the numbers of a plan and of its
-// apply together. A topic that is not there is an [*Error] that [IsUnknownTopic] recognises.
+// Reread reads a topic's current state, including this process's writes. Never derive planned values from it, because
+// Terraform requires them to match between plan and apply. For a missing topic, the error matches [IsUnknownTopic].
 func (c *Client) Reread(ctx context.Context, name string) (topic Topic, err error) {
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
 	defer cancel()
+
 	err = c.retry(ctx, func() error {
 		topic, err = c.lookup(ctx, name)
 		if id, ours := c.created.Load(name); ours && (IsUnknownTopic(err) || err == nil && id != "" && id != topic.ID) {
-			return passing(cmp.Or(err, error(kerr.UnknownTopicOrPartition))) // that broker trails its creation
+			return passing(cmp.Or(err, error(kerr.UnknownTopicOrPartition))) // this broker has not seen the creation yet
 		} else if err != nil {
 			return err
 		}
+
 		if topic.Entries, err = c.describeTopic(ctx, name); IsUnknownTopic(err) {
-			return passing(err) // metadata shows it, so that broker trails its creation
+			return passing(err) // the topic is in the metadata, so this broker lags
 		}
 		return err
 	})
 	if err != nil {
 		return Topic{}, err
 	}
+
 	return topic, nil
 }

@@ -16,8 +16,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// Every broker is killed or stopped and started again while topics are created, changed and deleted, ten at a time as
-// Terraform does it: nothing fails, and no topic is taken for a stranger's.
+// Each broker is killed or stopped and then restarted while topics are created, changed and deleted with Terraform's
+// parallelism of ten. Nothing may fail, and no topic may be mistaken for someone else's.
 func TestRealClient_SurvivesARollingRestart(t *testing.T) {
 	cluster := kafkatest.StartSeparate(t, kafkatest.RealOptions{Nodes: 3})
 	cluster.AwaitWhole(t.Context(), t)
@@ -25,32 +25,38 @@ func TestRealClient_SurvivesARollingRestart(t *testing.T) {
 	if _, err := client.Snapshot(deadline(t, time.Minute)); err != nil {
 		t.Fatal(err)
 	}
+
 	var restarted atomic.Bool
 	go func() {
 		defer restarted.Store(true)
+
 		for i, node := range cluster.Nodes() {
 			if i == 0 {
 				node.Kill()
 			} else if err := node.Stop(); err != nil {
 				t.Error(err)
 			}
+
 			if err := node.Start(); err != nil {
 				t.Error(err)
 			}
 			cluster.AwaitWhole(t.Context(), t)
 		}
 	}()
+
 	life := func(ctx context.Context, name string) error {
 		topic := asked(name)
 		topic.ReplicationFactor = 2
 		if _, err := client.Create(ctx, topic); err != nil {
 			return err
 		}
+
 		if err := client.Change(ctx, name, set("segment.ms", "9000")); err != nil {
 			return err
 		}
 		return client.Delete(ctx, name)
 	}
+
 	rounds := 0
 	for ctx := deadline(t, 5*time.Minute); !restarted.Load(); rounds++ {
 		together(10, func(name string) {
@@ -59,5 +65,6 @@ func TestRealClient_SurvivesARollingRestart(t *testing.T) {
 			}
 		})
 	}
+
 	t.Logf("%d topics lived while three brokers restarted", 10*rounds)
 }

@@ -20,20 +20,22 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// opening is the first contact with the cluster: one for all requests of the process.
+// opening is the initial connection to the cluster, which all requests share.
 type opening struct {
 	once sync.Once
 	done chan struct{}
-	// failed is why no server answers; set before done is closed.
+	// failed is the reason why no server responded. It is set before done is closed.
 	failed error
 }
 
-// open looks for a bootstrap server that answers. A cluster that is still starting is waited for;
-// the last tenth of the time is for telling the failure in time.
+// open finds a responsive bootstrap server, waiting for a cluster that is still starting. It leaves a tenth of the
+// request timeout for reporting a failure.
 func (c *Client) open() {
 	defer close(c.opening.done)
+
 	ctx, cancel := context.WithTimeout(c.kgo.Context(), c.config.RequestTimeout/10*9)
 	defer cancel()
+
 	began := time.Now()
 	c.opening.failed = c.retry(ctx, func() error {
 		failed := c.race(ctx)
@@ -47,52 +49,57 @@ func (c *Client) open() {
 	})
 }
 
-// outOfPatience reports whether a failure has lasted longer than it is worth to try again.
+// outOfPatience reports whether the retry period for a failure is over.
 func (c *Client) outOfPatience(failed *ConnectError, began time.Time) bool {
 	return time.Since(began) >= c.config.RequestTimeout/100*time.Duration(failed.patience)
 }
 
-// race asks all bootstrap servers at once and keeps to the first that answers. The client library would ask one
-// after the other, and come back to one that hangs for ever. What it returns is nil, or the failure that is
-// worth the longest wait, unless one is final.
+// race contacts all bootstrap servers concurrently and keeps the first that responds. The client library would try them
+// in turn and keep returning to one that hangs. If all fail, it returns a permanent failure if there is one, or else
+// the failure with the longest retry period.
 func (c *Client) race(ctx context.Context) *ConnectError {
 	ctx, cancel := context.WithTimeout(ctx, c.config.RequestTimeout/2)
 	defer cancel()
+
 	type answer struct {
 		server string
 		err    error
 	}
-	servers := c.kgo.SeedBrokers() // in the order of the configuration
+
+	servers := c.kgo.SeedBrokers() // in configuration order
 	answers := make(chan answer, len(servers))
 	for i, server := range servers {
 		go func() {
-			_, err := server.Request(ctx, onlyBrokers()) // which needs a login, unlike ApiVersions
+			_, err := server.Request(ctx, onlyBrokers()) // unlike ApiVersions, this requires authentication
 			answers <- answer{c.config.Servers[i], err}
 		}()
 	}
+
 	var worst *ConnectError
 	for range servers {
 		answer := <-answers
 		if answer.err == nil {
-			_ = c.kgo.UpdateSeedBrokers(answer.server) // it was a good address before
+			_ = c.kgo.UpdateSeedBrokers(answer.server) // the library has already accepted this address
 			return nil
 		}
+
 		failed := c.connectError(answer.server, answer.err)
 		if worst == nil || failed.patience == 0 || worst.patience > 0 && failed.patience > worst.patience {
 			worst = failed
 		}
 	}
+
 	return worst
 }
 
-// onlyBrokers asks for the brokers and for no topic.
+// onlyBrokers returns a metadata request for no topics.
 func onlyBrokers() *kmsg.MetadataRequest {
 	request := kmsg.NewPtrMetadataRequest()
 	request.Topics = []kmsg.MetadataRequestTopic{}
 	return request
 }
 
-// opened waits for the first contact.
+// opened starts the initial connection if necessary and waits for it.
 func (c *Client) opened(ctx context.Context) error {
 	c.opening.once.Do(func() { go c.open() })
 	select {
@@ -103,8 +110,8 @@ func (c *Client) opened(ctx context.Context) error {
 	}
 }
 
-// send issues one request and says which broker answered. A broker that gives no answer leaves time
-// for another one: an attempt takes a third of the time at most.
+// send sends a request and returns the response and the name of the responding broker. Each attempt gets at most a
+// third of the request timeout, which leaves time to fail over.
 func (c *Client) send(ctx context.Context, request kmsg.Request) (kmsg.Response, string, error) {
 	name := kmsg.NameForKey(request.Key())
 	if err := c.opened(ctx); err != nil {
@@ -113,13 +120,16 @@ func (c *Client) send(ctx context.Context, request kmsg.Request) (kmsg.Response,
 		}
 		return nil, "", &UnreachableError{Request: name, Servers: c.config.Servers, Cause: err}
 	}
+
 	all, cancel := c.within(ctx, c.config.RequestTimeout)
 	defer cancel()
+
 	began := time.Now()
 	var shard kgo.ResponseShard
 	err := c.retry(all, func() error {
 		attempt, cancel := c.within(all, c.config.RequestTimeout/3)
 		defer cancel()
+
 		shard = c.kgo.RequestSharded(attempt, request)[0]
 		switch {
 		case shard.Err == nil:
@@ -129,12 +139,14 @@ func (c *Client) send(ctx context.Context, request kmsg.Request) (kmsg.Response,
 		case isUnsupported(shard.Err):
 			return &UnsupportedError{Request: name}
 		}
+
 		c.lost.note()
 		failed := &UnreachableError{Request: name, Servers: c.config.Servers, Cause: c.explain(shard.Meta, shard.Err)}
 		if shard.Meta.Host != "" {
 			failed.Broker = brokerName(shard.Meta)
 		}
-		var connect *ConnectError // where no broker has been there at all, it is as with the first contact
+
+		var connect *ConnectError // until a broker has been reached, give up as early as when bootstrapping
 		hopeless := !c.failure.reached.Load() && errors.As(failed, &connect) && c.outOfPatience(connect, began)
 		if hopeless || isFinalFailure(failed) {
 			return failed
@@ -142,52 +154,56 @@ func (c *Client) send(ctx context.Context, request kmsg.Request) (kmsg.Response,
 		c.learn(all)
 		return passing(failed)
 	})
+
 	return shard.Resp, brokerName(shard.Meta), err
 }
 
-// seeds are the servers that the client library turns to first.
+// seeds are the client library's current seed brokers.
 type seeds struct {
 	sync.Mutex
 	current []string
 }
 
-// learn asks who is there, and makes the live brokers the servers to turn to. A change ends what is
-// under way at the old ones, so it is made only where there is one.
+// learn replaces the seed brokers with the live brokers. That cancels requests to the old seeds, so it is done only if
+// the list has changed.
 func (c *Client) learn(ctx context.Context) {
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout/6)
 	defer cancel()
+
 	response, err := onlyBrokers().RequestWith(ctx, c.kgo)
 	if err != nil {
 		return
 	}
+
 	var live []string
 	for _, broker := range response.Brokers {
 		live = append(live, addressOf(broker.Host, broker.Port))
 	}
+
 	slices.Sort(live)
 	c.seeds.Lock()
 	defer c.seeds.Unlock()
+
 	if !slices.Equal(live, c.seeds.current) {
 		c.seeds.current = live
-		_ = c.kgo.UpdateSeedBrokers(live...) // the addresses are Kafka's own
+		_ = c.kgo.UpdateSeedBrokers(live...) // addresses from the metadata are valid
 	}
 }
 
-// throttles knows until when brokers want no more requests. The client library keeps all requests of
-// a connection back for that time (KIP-219), reads too; a deadline that did not know of it would end
-// while a request has not even been sent.
+// throttles tracks when broker throttling ends. Until then, the client library delays all requests on the connection,
+// including reads (KIP-219), so an unadjusted deadline could expire before a request is sent.
 type throttles struct {
 	until atomic.Int64 // Unix milliseconds
 }
 
-// OnBrokerThrottle is called by the client library after an answer that asks to wait.
+// OnBrokerThrottle is called by the client library after a throttled response.
 func (t *throttles) OnBrokerThrottle(_ kgo.BrokerMetadata, interval time.Duration, afterResponse bool) {
-	if afterResponse { // else the broker has waited itself
+	if afterResponse { // otherwise the broker has already delayed the response
 		t.until.Store(max(t.until.Load(), time.Now().Add(interval).UnixMilli()))
 	}
 }
 
-// pass waits until brokers take requests again; false says that the context has ended before.
+// pass blocks until throttling ends. It returns false if ctx ends first.
 func (t *throttles) pass(ctx context.Context) bool {
 	select {
 	case <-time.After(time.Until(time.UnixMilli(t.until.Load()))):
@@ -197,12 +213,12 @@ func (t *throttles) pass(ctx context.Context) bool {
 	}
 }
 
-// within bounds a context by the time that a request may take, not counting what a quota holds it back.
+// within returns a context with the timeout, extended by the remaining throttle time.
 func (c *Client) within(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
 	return context.WithTimeout(ctx, timeout+max(0, time.Until(time.UnixMilli(c.throttles.until.Load()))))
 }
 
-// brokerName is how messages name a broker.
+// brokerName formats a broker for messages.
 func brokerName(meta kgo.BrokerMetadata) string {
 	address := addressOf(meta.Host, meta.Port)
 	if isSeed(meta) {
@@ -211,43 +227,40 @@ func brokerName(meta kgo.BrokerMetadata) string {
 	return fmt.Sprintf("broker %d (%s)", meta.NodeID, address)
 }
 
-// isSeed reports whether a broker is known as a bootstrap server only: franz-go numbers those outside the range of
-// node ids.
+// isSeed reports whether a broker is a bootstrap server, which franz-go numbers outside the range of node IDs.
 func isSeed(meta kgo.BrokerMetadata) bool { return meta.NodeID < 0 || meta.NodeID > 1<<30 }
 
-// addressOf is how a broker's address is written.
 func addressOf(host string, port int32) string {
 	return net.JoinHostPort(host, strconv.Itoa(int(port)))
 }
 
-// isFinalFailure reports whether no other broker and no later try would help: a wrong login, for example.
+// isFinalFailure reports whether neither a retry nor another broker can help, as with wrong credentials.
 func isFinalFailure(err error) bool {
 	var failed *ConnectError
 	return errors.Is(err, kgo.ErrClientClosed) || errors.As(err, &failed) && failed.patience == 0
 }
 
-// The pauses between two tries: the first, and the longest.
+// The initial and the maximum backoff between attempts.
 const (
 	firstPause   = 50 * time.Millisecond
 	longestPause = time.Second
 )
 
-// passingError marks an error that another try may cure.
+// passingError marks an error as retriable.
 type passingError struct{ error }
 
 func (e passingError) Unwrap() error { return e.error }
 
-// passing marks an error for [retry].
+// passing marks an error as retriable for [Client.retry].
 func passing(err error) error { return passingError{err} }
 
-// gaveUpError is the last answer before the time was over, or before the caller gave up. Its text is that
-// answer's: it says more than the deadline does.
+// gaveUpError wraps the last error and the context's error. It prints only the former, which is more informative.
 type gaveUpError struct{ last, cause error }
 
 func (e *gaveUpError) Error() string   { return e.last.Error() }
 func (e *gaveUpError) Unwrap() []error { return []error{e.last, e.cause} }
 
-// unlessRefused marks an error as passing, unless the cluster has said no or nobody waits any more.
+// unlessRefused marks an error as retriable, unless it is a permanent failure or a cancellation.
 func unlessRefused(err error) error {
 	var answer *Error
 	if err == nil || isCancelled(err) || errors.As(err, &answer) && !isRetriable(err) || isFinalFailure(err) {
@@ -256,8 +269,7 @@ func unlessRefused(err error) error {
 	return passing(err)
 }
 
-// retry calls try until it returns nil or an error that is not marked as passing, or until the context ends,
-// with growing pauses.
+// retry calls try with exponential backoff until it returns nil or an error not marked as retriable, or ctx ends.
 func (c *Client) retry(ctx context.Context, try func() error) error {
 	for pause := firstPause; ; pause = min(2*pause, longestPause) {
 		err := try()
@@ -265,6 +277,7 @@ func (c *Client) retry(ctx context.Context, try func() error) error {
 		if !errors.As(err, &passes) {
 			return err
 		}
+
 		c.log.write(ctx, slog.LevelDebug, "Trying again", "pause", pause, "reason", err)
 		select {
 		case <-time.After(pause/2 + rand.N(pause)):

@@ -22,7 +22,7 @@ import (
 
 type dial = func(ctx context.Context, network, address string) (net.Conn, error)
 
-// over makes a client of some servers over a network of the test's own.
+// over returns a client that uses the given dialer.
 func over(t *testing.T, timeout time.Duration, network dial, servers ...string) *kafka.Client {
 	t.Helper()
 	client, err := kafka.New(kafka.Config{Servers: servers, ClientID: "test", RequestTimeout: timeout, Dial: network})
@@ -33,11 +33,10 @@ func over(t *testing.T, timeout time.Duration, network dial, servers ...string) 
 	return client
 }
 
-// refusal is what a machine answers on which nothing listens yet.
+// refusal is the error for a port with no listener.
 var refusal = &net.OpError{Op: "dial", Net: "tcp", Err: os.NewSyscallError("connect", syscall.ECONNREFUSED)}
 
-// A cluster that is still starting refuses connections, then hangs up, then serves: that is waited for, once for all
-// who ask.
+// A starting cluster first refuses connections, then closes them, and finally serves. All callers share one wait.
 func TestClient_WaitsForAClusterThatStarts(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	var dials atomic.Int32
@@ -57,13 +56,13 @@ func TestClient_WaitsForAClusterThatStarts(t *testing.T) {
 			t.Errorf("%v", err)
 		}
 	})
+
 	if n := dials.Load(); n < 13 || n > 40 {
 		t.Errorf("%d dials for 20 callers", n)
 	}
 }
 
-// A cluster that does not come is given up once: whoever asks later gets the same answer at once. Only a
-// caller's own cancellation is forgotten.
+// After the bootstrap has failed, later callers get the same error immediately. Only a cancellation is not cached.
 func TestClient_GivesUpOnceForTheRun(t *testing.T) {
 	var dials atomic.Int32
 	client := over(t, 2*time.Second, func(context.Context, string, string) (net.Conn, error) {
@@ -75,6 +74,7 @@ func TestClient_GivesUpOnceForTheRun(t *testing.T) {
 	if _, err := client.Snapshot(cancelled); !errors.Is(err, context.Canceled) {
 		t.Errorf("cancelled: %v", err)
 	}
+
 	start := time.Now()
 	_, first := client.Snapshot(deadline(t, 10*time.Second))
 	tried := dials.Load()
@@ -82,6 +82,7 @@ func TestClient_GivesUpOnceForTheRun(t *testing.T) {
 	if took := time.Since(start); took > 2*time.Second || dials.Load() != tried {
 		t.Errorf("took %s, and %d dials more for the second", took, dials.Load()-tried)
 	}
+
 	for _, err := range []error{first, second} {
 		var failed *kafka.ConnectError
 		if !errors.As(err, &failed) || failed.Title != "Kafka server refuses connections" ||
@@ -91,8 +92,8 @@ func TestClient_GivesUpOnceForTheRun(t *testing.T) {
 	}
 }
 
-// Of several bootstrap servers some may hang: they take connections and say nothing, or the network drops what is
-// sent. One that answers is found at once.
+// Some bootstrap servers may accept connections without responding, or be behind a network that drops packets. They
+// must not delay finding one that works.
 func TestClient_ServersThatHangCostNothing(t *testing.T) {
 	for name, hang := range map[string]func(ctx context.Context) (net.Conn, error){
 		"silent": func(context.Context) (net.Conn, error) {
@@ -108,6 +109,7 @@ func TestClient_ServersThatHangCostNothing(t *testing.T) {
 		for i := range 9 {
 			servers = append(servers, fmt.Sprintf("hanging-%d.invalid:9092", i))
 		}
+
 		client := over(t, 30*time.Second, func(ctx context.Context, network, address string) (net.Conn, error) {
 			if strings.HasPrefix(address, "hanging") {
 				return hang(ctx)
@@ -121,7 +123,7 @@ func TestClient_ServersThatHangCostNothing(t *testing.T) {
 	}
 }
 
-// A broker that takes a request and never answers costs one attempt, and not the time of the whole request.
+// A broker that never responds costs one attempt, not the whole request timeout.
 func TestClient_ASilentBrokerLeavesTimeForAnother(t *testing.T) {
 	t.Parallel()
 	const timeout = 6 * time.Second
@@ -131,6 +133,7 @@ func TestClient_ASilentBrokerLeavesTimeForAnother(t *testing.T) {
 		remove := fake.Disturb(t, kafkatest.Disturbance{
 			Request: write.request, Writes: true, How: kafkatest.Delay, By: 10 * time.Second, Times: 1,
 		})
+
 		start := time.Now()
 		err := write.call()
 		if took := time.Since(start); err != nil || took >= timeout || remove() != 1 {
@@ -145,7 +148,7 @@ type write struct {
 	call    func() error
 }
 
-// lifeOfWrites is one of each kind, in an order in which each has its turn.
+// lifeOfWrites returns one write of each kind, in a valid order.
 func lifeOfWrites(ctx context.Context, client *kafka.Client) []write {
 	return []write{
 		{"CreateTopics", func() error { _, err := client.Create(ctx, asked("t")); return err }},
@@ -157,14 +160,15 @@ func lifeOfWrites(ctx context.Context, client *kafka.Client) []write {
 	}
 }
 
-// What a client has sent over a connection that it gives up must not be done later, behind what it sends elsewhere:
-// the connection is reset, and the broker's buffers with it.
+// A request on an abandoned connection must not be executed after later requests. The reset clears the broker's
+// buffers.
 func TestClient_ResetsWhatItGivesUp(t *testing.T) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = listener.Close() }()
+
 	client := over(t, time.Second, nil, listener.Addr().String())
 	go func() { _, _ = client.Snapshot(t.Context()) }()
 	conn, err := listener.Accept()
@@ -172,6 +176,7 @@ func TestClient_ResetsWhatItGivesUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = conn.Close() }()
+
 	if _, err := io.Copy(io.Discard, conn); !errors.Is(err, syscall.ECONNRESET) { // the client gives up
 		t.Errorf("the connection ended with %v", err)
 	}

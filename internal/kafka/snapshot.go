@@ -20,65 +20,61 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Snapshot is the process's first reading of the cluster. It never changes.
+// Snapshot is the state of the cluster when the process first read it. It is immutable.
 type Snapshot struct {
-	// ClusterID is Kafka's id of the cluster.
 	ClusterID string
-	// Brokers are the brokers, ordered by id.
+	// Brokers are sorted by ID.
 	Brokers []Broker
-	// Topics are all topics that could be read whole, by name.
+	// Topics are the fully readable topics, by name.
 	Topics map[string]Topic
 	// Unreadable are the topics whose settings could not be read, with the reason.
 	Unreadable map[string]error
-	// Defaults are what a new topic would get.
+	// Defaults apply to new topics.
 	Defaults Defaults
-	// ReadOnly says that the principal may change nothing that the cluster shows.
+	// ReadOnly means that the principal can neither create topics nor change any visible one.
 	ReadOnly bool
-	// Declared are the settings that the cluster lists for topics, with their types;
-	// empty where it lists none, or not all of them.
+	// Declared maps the cluster's topic settings to their types. It is empty if the cluster's list is incomplete.
 	Declared map[string]topicconfig.Type
 }
 
 // Broker is a member of the cluster.
 type Broker struct {
-	// ID is the node id.
 	ID int64
-	// Rack is broker.rack; empty where none is set.
+	// Rack is broker.rack, or empty.
 	Rack string
 }
 
-// TopicNames lists the topics in order.
+// TopicNames returns the sorted names of the readable topics.
 func (s *Snapshot) TopicNames() []string {
 	return sortedNames(s.Topics)
 }
 
-// UnreadableNames lists the unreadable topics in order.
+// UnreadableNames returns the sorted names of the unreadable topics.
 func (s *Snapshot) UnreadableNames() []string {
 	return sortedNames(s.Unreadable)
 }
 
 const (
-	// describeSize is how many topics one DescribeConfigs asks for: about 350 kB of answer.
+	// describeSize is the number of topics per DescribeConfigs request. The response is about 350 kB.
 	describeSize = 250
-	// describeParallel is how many of those are under way at once.
+	// describeParallel is the maximum number of concurrent DescribeConfigs requests.
 	describeParallel = 4
 )
 
-// Snapshot returns the process's first reading of the cluster and takes it if nobody has.
+// Snapshot returns the snapshot of the cluster, taking it on the first call.
 func (c *Client) Snapshot(ctx context.Context) (*Snapshot, error) {
 	return c.snapshot.get(func() (*Snapshot, error) { return c.Read(ctx) })
 }
 
-// seen returns the snapshot where one was taken, and never takes one.
+// seen returns the snapshot, or nil if none has been taken.
 func (c *Client) seen() *Snapshot {
 	c.snapshot.mu.Lock()
 	defer c.snapshot.mu.Unlock()
 	return c.snapshot.value
 }
 
-// once is something that is read once per process; callers that come together share one reading. A failure
-// is kept too, so that an unreachable cluster costs one timeout and not one per topic; only the caller's own
-// cancellation is forgotten.
+// once caches a value that is read once per process; concurrent callers share the read. Errors are cached too, so that
+// an unreachable cluster costs one timeout instead of one per topic. Only a cancellation is not cached.
 type once[T any] struct {
 	mu    sync.Mutex
 	taken bool
@@ -89,6 +85,7 @@ type once[T any] struct {
 func (o *once[T]) get(read func() (T, error)) (T, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+
 	if !o.taken {
 		value, err := read()
 		if err != nil && isCancelled(err) {
@@ -96,11 +93,12 @@ func (o *once[T]) get(read func() (T, error)) (T, error) {
 		}
 		o.value, o.err, o.taken = value, err, true
 	}
+
 	return o.value, o.err
 }
 
-// Read takes another reading: one metadata request, one DescribeConfigs for each few
-// hundred topics, and what the defaults need. No plan may come from it.
+// Read takes a new snapshot with one metadata request, one DescribeConfigs request per batch of topics, and the
+// requests for defaults. Plans must use [Client.Snapshot] instead.
 func (c *Client) Read(ctx context.Context) (*Snapshot, error) {
 	request := kmsg.NewPtrMetadataRequest()
 	request.Topics = nil // all topics
@@ -109,10 +107,12 @@ func (c *Client) Read(ctx context.Context) (*Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	snapshot := &Snapshot{Topics: map[string]Topic{}, Unreadable: map[string]error{}}
 	if answer.ClusterID != nil {
 		snapshot.ClusterID = *answer.ClusterID
 	}
+
 	snapshot.Brokers = brokersFromMetadata(answer)
 	for _, topic := range answer.Topics {
 		read := topicFromMetadata(topic)
@@ -124,21 +124,25 @@ func (c *Client) Read(ctx context.Context) (*Snapshot, error) {
 		}
 		snapshot.Topics[read.Name] = read
 	}
+
 	if snapshot.ReadOnly, err = c.readsOnly(ctx, snapshot.Topics); err != nil {
 		return nil, err
 	}
+
 	if err := c.describeAll(ctx, snapshot); err != nil {
 		return nil, err
 	}
+
 	if snapshot.Defaults, err = c.defaults(ctx, snapshot); err != nil {
 		return nil, err
 	}
+
 	snapshot.Declared = snapshot.declare()
 	return snapshot, nil
 }
 
-// BrokerWith names a broker that has a topic which another one does not know; empty where none has it. A broker that
-// catches up leaves topics out. All are asked once, for all topics, and not waited for long.
+// BrokerWith returns the name of a broker that knows the topic, or "". A broker that is catching up omits topics, so
+// its response alone does not prove a deletion. Each broker is asked once per process.
 func (c *Client) BrokerWith(ctx context.Context, topic string) string {
 	found, _ := c.elsewhere.get(func() (map[string]string, error) {
 		found := map[string]string{}
@@ -190,9 +194,9 @@ func (c *Client) metadataByBroker(
 	return responses
 }
 
-// SeesAll reports whether the principal may describe every topic whose name begins with prefix, which is the same
-// for all calls of a process. A list of all topics leaves the others out in silence. The question is about a name
-// that nobody has: Kafka tells that it is unknown only to those who may describe it.
+// SeesAll reports whether the principal may describe every topic with the prefix, which must be the same in all calls.
+// A topic listing silently omits unauthorized topics, so this requests a random name: Kafka reports it as unknown only
+// to principals that may describe it.
 func (c *Client) SeesAll(ctx context.Context, prefix string) (bool, error) {
 	ask := func(prefix string) func() (bool, error) {
 		return func() (bool, error) {
@@ -203,14 +207,16 @@ func (c *Client) SeesAll(ctx context.Context, prefix string) (bool, error) {
 			return err == nil, err
 		}
 	}
+
 	all, err := c.seesAll.get(ask(""))
 	if err != nil || all || prefix == "" {
 		return all, err
 	}
+
 	return c.seesPrefix.get(ask(prefix))
 }
 
-// mayDescribe is nil where the principal may describe a topic, whether it exists or not.
+// mayDescribe returns nil if the principal may describe a topic, whether or not it exists.
 func (c *Client) mayDescribe(ctx context.Context, name string) error {
 	if err := c.Lookup(ctx, name); !IsUnknownTopic(err) {
 		return err
@@ -218,7 +224,7 @@ func (c *Client) mayDescribe(ctx context.Context, name string) error {
 	return nil
 }
 
-// brokersFromMetadata are the live brokers.
+// brokersFromMetadata returns the live brokers, sorted by ID.
 func brokersFromMetadata(answer *kmsg.MetadataResponse) []Broker {
 	var brokers []Broker
 	for _, broker := range answer.Brokers {
@@ -228,11 +234,12 @@ func brokersFromMetadata(answer *kmsg.MetadataResponse) []Broker {
 		}
 		brokers = append(brokers, b)
 	}
+
 	slices.SortFunc(brokers, func(a, b Broker) int { return cmp.Compare(a.ID, b.ID) })
 	return brokers
 }
 
-// liveBrokers reads which brokers there are now.
+// liveBrokers reads the current brokers.
 func (c *Client) liveBrokers(ctx context.Context) ([]Broker, error) {
 	answer, _, err := c.metadata(ctx, onlyBrokers())
 	if err != nil {
@@ -241,14 +248,14 @@ func (c *Client) liveBrokers(ctx context.Context) ([]Broker, error) {
 	return brokersFromMetadata(answer), nil
 }
 
-// metadata sends a metadata request, which never creates a topic. It bypasses the
-// client's cache, because the answer has to be newer than the last write.
+// metadata sends a metadata request without automatic topic creation. It bypasses the client library's cache, because
+// the response must reflect the last write.
 func (c *Client) metadata(ctx context.Context, request *kmsg.MetadataRequest) (*kmsg.MetadataResponse, string, error) {
 	request.AllowAutoTopicCreation = false
 	return answerTo[*kmsg.MetadataResponse](ctx, c, request)
 }
 
-// describeAll fills the settings of every topic of the snapshot.
+// describeAll adds the settings to every topic in the snapshot.
 func (c *Client) describeAll(ctx context.Context, snapshot *Snapshot) error {
 	names := sortedNames(snapshot.Topics)
 	failed := map[string]error{}
@@ -261,9 +268,11 @@ func (c *Client) describeAll(ctx context.Context, snapshot *Snapshot) error {
 			return err
 		})
 	}
+
 	if err := group.Wait(); err != nil {
 		return err
 	}
+
 	for _, batch := range batches {
 		maps.Copy(failed, batch.failed)
 		for name, entries := range batch.entries {
@@ -272,9 +281,10 @@ func (c *Client) describeAll(ctx context.Context, snapshot *Snapshot) error {
 			snapshot.Topics[name] = topic
 		}
 	}
+
 	for _, name := range sortedNames(failed) {
 		err := failed[name]
-		if IsUnknownTopic(err) { // deleted since, or that broker trails its creation
+		if IsUnknownTopic(err) { // the topic was just deleted, or this broker has not seen its creation yet
 			var late Topic
 			if late, err = c.Reread(ctx, name); err == nil {
 				topic := snapshot.Topics[name]
@@ -283,26 +293,28 @@ func (c *Client) describeAll(ctx context.Context, snapshot *Snapshot) error {
 				continue
 			}
 		}
+
 		if isCancelled(err) {
 			return err
 		}
+
 		delete(snapshot.Topics, name)
 		if !IsUnknownTopic(err) {
 			snapshot.Unreadable[name] = err
 		}
 	}
+
 	return nil
 }
 
-// described is the answer to one DescribeConfigs.
+// described is the result of one DescribeConfigs request.
 type described struct {
 	entries map[string]map[string]Entry
 	failed  map[string]error
 }
 
-// describe reads the settings of some topics in one request. A topic that cannot
-// be read is a value in failed; the error is for the request as a whole. A topic
-// that the answer leaves out counts as failed: nothing is taken for "no settings".
+// describe reads the settings of several topics in one request. Errors of single topics are returned in failed. A topic
+// that the response omits also counts as failed, never as having no settings.
 func (c *Client) describe(ctx context.Context, names []string) (described, error) {
 	request := kmsg.NewPtrDescribeConfigsRequest()
 	for _, name := range names {
@@ -311,11 +323,13 @@ func (c *Client) describe(ctx context.Context, names []string) (described, error
 		resource.ResourceName = name
 		request.Resources = append(request.Resources, resource)
 	}
+
 	out := described{entries: map[string]map[string]Entry{}, failed: map[string]error{}}
 	response, broker, err := answerTo[*kmsg.DescribeConfigsResponse](ctx, c, request)
 	if err != nil {
 		return out, err
 	}
+
 	for _, resource := range response.Resources {
 		name := resource.ResourceName
 		if err := newError("DescribeConfigs", name, resource.ErrorCode, resource.ErrorMessage, broker); err != nil {
@@ -325,11 +339,13 @@ func (c *Client) describe(ctx context.Context, names []string) (described, error
 		out.entries[name] = entriesFromDescribe(resource.Configs)
 		c.config.markServiceManaged(out.entries[name])
 	}
+
 	for _, name := range names {
 		if out.entries[name] == nil && out.failed[name] == nil {
 			message := "the answer left the topic out"
 			out.failed[name] = newError("DescribeConfigs", name, kerr.UnknownServerError.Code, &message, broker)
 		}
 	}
+
 	return out, nil
 }

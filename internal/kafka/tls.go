@@ -16,74 +16,81 @@ import (
 	"github.com/youmark/pkcs8"
 )
 
-// TLS says how connections are encrypted and how both sides prove who they are. Texts of PEM are the content
-// itself, or the path of a file that holds it.
+// TLS configures encryption and certificate authentication. PEM fields contain either PEM content or a file path.
 type TLS struct {
-	// CA are the certificates that may have signed the brokers'; "" trusts the system's roots.
+	// CA contains the trusted CA certificates. If empty, the system's trust store is used.
 	CA string
-	// Certificate is the client's certificate, with its issuers after it; "" shows none.
+	// Certificate is the optional client certificate, followed by its issuers.
 	Certificate string
 	// Key is the private key of Certificate.
 	Key Secret
-	// Passphrase opens Key where it is encrypted.
+	// Passphrase decrypts Key if it is encrypted.
 	Passphrase Secret
-	// ServerName is the name that the brokers' certificates must bear; "" is the name that was dialled.
+	// ServerName is the host name to verify. If empty, the dialed host is verified.
 	ServerName string
-	// SkipVerify takes any certificate of the brokers.
+	// SkipVerify disables the verification of broker certificates.
 	SkipVerify bool
 }
 
-// FieldError means that one of a [TLS]'s fields cannot be used.
+// FieldError means that a field of [TLS] is invalid.
 type FieldError struct {
-	// Field is the field as the provider block spells it, such as "ca_pem".
+	// Field is the argument's name in the provider block, such as "ca_pem".
 	Field string
-	// Reason completes "Field …" and holds no secret.
+	// Reason continues a sentence that starts with Field. It contains no secrets.
 	Reason string
 }
 
-// Error is the field with the reason.
 func (e *FieldError) Error() string { return e.Field + " " + e.Reason }
 
-// config builds what crypto/tls needs, and reads the files that the texts name. What cannot be used is a [*FieldError].
+// config builds the crypto/tls configuration and reads any files. Invalid input causes a [*FieldError].
 func (t *TLS) config() (*tls.Config, error) {
 	config := &tls.Config{
 		MinVersion:         tls.VersionTLS12,
 		ServerName:         t.ServerName,
-		InsecureSkipVerify: t.SkipVerify, //nolint:gosec // the user's own choice
+		InsecureSkipVerify: t.SkipVerify, //nolint:gosec // explicitly configured by the user
 	}
+
 	if t.CA != "" {
 		config.RootCAs = x509.NewCertPool()
 		if err := t.addAuthorities(config.RootCAs); err != nil {
 			return nil, err
 		}
 	}
+
 	if t.Certificate == "" && !t.Key.IsSet() {
 		return config, nil
 	}
+
 	chain, err := readPEM("certificate_pem", t.Certificate)
 	if err != nil {
 		return nil, err
 	}
+
 	key, err := readPEM("private_key_pem", t.Key.Reveal())
 	if err != nil {
 		return nil, err
 	}
+
 	if key, err = decryptKey(key, t.Passphrase); err != nil {
 		return nil, err
 	}
+
 	certificate, err := tls.X509KeyPair(ownFirst(chain, key), key)
 	if err != nil {
 		return nil, &FieldError{"certificate_pem", "and private_key_pem cannot be used together: " + err.Error()}
 	}
+
 	config.Certificates = []tls.Certificate{certificate}
 	config.GetClientCertificate = func(*tls.CertificateRequestInfo) (*tls.Certificate, error) {
-		// Always: a broker's list of issuers is often incomplete, and its refusal says more than silence.
+		// Always send the certificate: a broker's list of issuers is often incomplete, and an explicit rejection is
+		// easier to diagnose.
 		return &certificate, nil
 	}
+
 	return config, nil
 }
 
-// ownFirst puts the certificate of the key before its issuers, as TLS wants it (RFC 8446, 4.4.2).
+// ownFirst moves the key's certificate before its issuers, as TLS requires (RFC 8446, 4.4.2).
 func ownFirst(chain, key []byte) []byte {
 	var own, issuers []byte
 	for block, rest := pem.Decode(chain); block != nil; block, rest = pem.Decode(rest) {
@@ -94,6 +101,7 @@ func ownFirst(chain, key []byte) []byte {
 			issuers = append(issuers, one...)
 		}
 	}
+
 	return append(own, issuers...)
 }
 
@@ -106,38 +114,41 @@ func (t *TLS) addAuthorities(pool *x509.CertPool) error {
 	return err
 }
 
-// frame is the first or last line of a PEM block, which needs a line of its own.
+// frame matches a BEGIN or END marker, which must be on its own line.
 var frame = regexp.MustCompile(`\s*(-----(?:BEGIN|END) [A-Z0-9 ]+-----)\s*`)
 
-// tidyPEM repairs what editors, variables and heredocs do to PEM: a byte order mark, UTF-16, line ends that are typed
-// out or have become spaces, and indentation.
+// tidyPEM repairs damage from editors, environment variables and heredocs: a byte order mark, UTF-16, indentation, and
+// line breaks that were escaped or replaced by spaces.
 func tidyPEM(text string) []byte {
-	text = strings.NewReplacer(`\r`, "", `\n`, "\n", "\x00", "").Replace(text) // all of it is ASCII
+	text = strings.NewReplacer(`\r`, "", `\n`, "\n", "\x00", "").Replace(text) // PEM is ASCII
 	return []byte(frame.ReplaceAllString(text, "\n$1\n"))
 }
 
-// readPEM reads PEM content, or the file that any other text names. No text is repeated: it may be a key without its
-// frame.
+// readPEM returns PEM content, treating any other string as a file path. Errors never quote the string, because it may
+// be a key without its markers.
 func readPEM(field, text string) ([]byte, error) {
 	if strings.Contains(text, "-----BEGIN") {
 		return tidyPEM(text), nil
 	}
+
 	content, err := os.ReadFile(strings.TrimSpace(text))
 	var failed *os.PathError
 	if errors.As(err, &failed) {
 		const reason = "holds no PEM content (-----BEGIN …), and as the path of a file it cannot be read: "
 		return nil, &FieldError{field, reason + failed.Err.Error()}
 	}
+
 	return tidyPEM(string(content)), err
 }
 
-// decryptKey returns a private key without its encryption, as PEM.
+// decryptKey returns the private key as unencrypted PEM.
 func decryptKey(text []byte, passphrase Secret) ([]byte, error) {
 	block, _ := pem.Decode(text)
 	if block == nil {
-		return text, nil // crypto/tls says what is wrong
+		return text, nil // crypto/tls reports the error
 	}
-	//nolint:staticcheck // insecure against those who can change the key, and in use all the same
+
+	//nolint:staticcheck // legacy PEM encryption is unauthenticated, but still in use
 	legacy := x509.IsEncryptedPEMBlock(block)
 	encrypted := legacy || block.Type == "ENCRYPTED PRIVATE KEY"
 	switch {
@@ -148,6 +159,7 @@ func decryptKey(text []byte, passphrase Secret) ([]byte, error) {
 	case !passphrase.IsSet():
 		return nil, &FieldError{"private_key_passphrase", "is missing: the key in private_key_pem is encrypted"}
 	}
+
 	var der []byte
 	var err error
 	if legacy {
@@ -155,7 +167,7 @@ func decryptKey(text []byte, passphrase Secret) ([]byte, error) {
 		der, err = x509.DecryptPEMBlock(block, []byte(passphrase.Reveal()))
 		var key asn1.RawValue
 		if rest, invalid := asn1.Unmarshal(der, &key); err == nil && (invalid != nil || len(rest) > 0) {
-			err = errors.New("not a key") // one wrong passphrase in 256 passes the padding
+			err = errors.New("not a key") // one in 256 wrong passphrases yields valid padding
 		}
 	} else {
 		var key any
@@ -166,5 +178,6 @@ func decryptKey(text []byte, passphrase Secret) ([]byte, error) {
 	if err != nil {
 		return nil, &FieldError{"private_key_passphrase", "does not open the key in private_key_pem"}
 	}
+
 	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}), nil
 }

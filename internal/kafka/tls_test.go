@@ -26,16 +26,18 @@ import (
 	"github.com/youmark/pkcs8"
 )
 
-// selfSigned is a certificate for a key, PEM.
+// selfSigned returns a self-signed PEM certificate for a key.
 func selfSigned(t *testing.T, key crypto.Signer) string {
 	t.Helper()
 	template := &x509.Certificate{
 		SerialNumber: big.NewInt(1), Subject: pkix.Name{CommonName: "c"}, NotAfter: time.Now().Add(time.Hour),
 	}
+
 	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return block("CERTIFICATE", der)
 }
 
@@ -53,7 +55,7 @@ func must[T any](t *testing.T) func(value T, err error) T {
 	}
 }
 
-// Every form in which keys are kept is read, open and encrypted.
+// Each format is tested with and without encryption.
 func TestTLS_ReadsEveryFormOfAKey(t *testing.T) {
 	const passphrase = "open sesame"
 	rsaKey := must[*rsa.PrivateKey](t)(rsa.GenerateKey(rand.Reader, 2048))
@@ -62,10 +64,12 @@ func TestTLS_ReadsEveryFormOfAKey(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	bytes := must[[]byte](t)
 	encrypted := func(key any, options *pkcs8.Opts) string {
 		return block("ENCRYPTED PRIVATE KEY", bytes(pkcs8.MarshalPrivateKey(key, []byte(passphrase), options)))
 	}
+
 	scrypt := &pkcs8.Opts{Cipher: pkcs8.AES256CBC, KDFOpts: pkcs8.ScryptOpts{
 		SaltSize: 16, CostParameter: 1 << 10, BlockSize: 8, ParallelizationParameter: 1,
 	}}
@@ -91,6 +95,7 @@ func TestTLS_ReadsEveryFormOfAKey(t *testing.T) {
 			refused(t, name, settings, "does not open the key")
 			settings.Passphrase = NewSecret(passphrase)
 		}
+
 		if _, err := settings.config(); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -100,7 +105,7 @@ func TestTLS_ReadsEveryFormOfAKey(t *testing.T) {
 	}
 }
 
-// refused holds a refusal to its words, and keeps the key out of them.
+// refused asserts an error's text, and that it does not contain the key.
 func refused(t *testing.T, name string, settings TLS, want string) {
 	t.Helper()
 	_, err := settings.config()
@@ -109,6 +114,7 @@ func refused(t *testing.T, name string, settings TLS, want string) {
 		t.Errorf("%s: %v does not say %q", name, err, want)
 		return
 	}
+
 	for line := range strings.SplitSeq(settings.Key.Reveal()+"\n"+settings.Passphrase.Reveal(), "\n") {
 		if len(line) > 4 && strings.Contains(err.Error(), line) {
 			t.Errorf("%s: %v repeats the secret", name, err)
@@ -116,7 +122,7 @@ func refused(t *testing.T, name string, settings TLS, want string) {
 	}
 }
 
-// PEM comes as content or as the path of a file; what is neither is named, without the text.
+// For a value that is neither PEM nor a file, the error names the field without quoting the value.
 func TestTLS_ReadsContentAndFiles(t *testing.T) {
 	private := must[*ecdsa.PrivateKey](t)(ecdsa.GenerateKey(elliptic.P256(), rand.Reader))
 	root := selfSigned(t, private)
@@ -125,11 +131,13 @@ func TestTLS_ReadsContentAndFiles(t *testing.T) {
 	if err := os.WriteFile(file, []byte(strings.ReplaceAll(root, "\n", "\r\n")), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, ca := range []string{root, "subject=x\n" + root, file, file + "\n"} {
 		if _, err := (&TLS{CA: ca}).config(); err != nil {
 			t.Errorf("%.20q: %v", ca, err)
 		}
 	}
+
 	sesame := NewSecret("sesame")
 	for want, settings := range map[string]TLS{
 		"cannot be read: no such file":        {CA: "/nonexistent/ca.pem"},
@@ -142,7 +150,7 @@ func TestTLS_ReadsContentAndFiles(t *testing.T) {
 	}
 }
 
-// A certificate and a key are read in every shape that files, heredocs and variables give them.
+// Files, heredocs and environment variables each mangle PEM differently.
 func TestTLS_ReadsPEMAsPeopleHaveIt(t *testing.T) {
 	root := must[*rsa.PrivateKey](t)(rsa.GenerateKey(rand.Reader, 2048))
 	own := must[*rsa.PrivateKey](t)(rsa.GenerateKey(rand.Reader, 2048))
@@ -155,6 +163,7 @@ func TestTLS_ReadsPEMAsPeopleHaveIt(t *testing.T) {
 	lines := func(end string) func(string) string {
 		return func(text string) string { return strings.ReplaceAll(text, "\n", end) }
 	}
+
 	for name, shape := range map[string]func(string) string{
 		"as it should be":     lines("\n"),
 		"of Windows":          lines("\r\n"),
@@ -168,27 +177,30 @@ func TestTLS_ReadsPEMAsPeopleHaveIt(t *testing.T) {
 		if err := os.WriteFile(file, []byte(shape(key)), 0o600); err != nil {
 			t.Fatal(err)
 		}
+
 		settings := TLS{Certificate: shape(issuerFirst), Key: NewSecret(file), Passphrase: NewSecret("sesame")}
-		if name == "UTF-16" { // which only a file can hold
+		if name == "UTF-16" { // only possible in a file
 			settings.Certificate = issuerFirst
 		}
+
 		config, err := settings.config()
 		if err != nil {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
+
 		sent := config.Certificates[0]
 		if !own.PublicKey.Equal(sent.Leaf.PublicKey) || len(sent.Certificate) != 2 {
 			t.Errorf("%s: the client's own certificate is not the first of two", name)
 		}
 	}
+
 	oneLine := TLS{CA: strings.ReplaceAll(issuerFirst, "\n", " ")}
 	if _, err := oneLine.config(); err != nil {
 		t.Errorf("line ends that became spaces: %v", err)
 	}
 }
 
-// However a secret is printed, nobody reads it.
 func TestSecret_IsHiddenFromEveryPrinter(t *testing.T) {
 	const text = "hunter2hunter2"
 	secret := NewSecret(text)
@@ -207,9 +219,11 @@ func TestSecret_IsHiddenFromEveryPrinter(t *testing.T) {
 			}
 		}
 	}
+
 	if strings.Contains(string(encoded), text) {
 		t.Errorf("%s", encoded)
 	}
+
 	if got := redact("it said "+text+"!", config.secrets()); got != "it said (secret)!" {
 		t.Errorf("%q", got)
 	}

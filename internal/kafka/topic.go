@@ -19,55 +19,49 @@ import (
 
 // Topic is a topic as the cluster describes it.
 type Topic struct {
-	// Name is the topic's name.
 	Name string
-	// ID is Kafka's topic id (KIP-516) in its own base64 spelling; empty where the
-	// cluster gives none.
+	// ID is the topic ID (KIP-516) in Kafka's base64 format, or empty if the cluster has no topic IDs.
 	ID string
-	// Internal marks the topics that Kafka itself flags as internal.
+	// Internal is set if Kafka flags the topic as internal.
 	Internal bool
 	// Partitions is the number of partitions.
 	Partitions int64
-	// ReplicationFactor is the smallest number of replicas of a partition: while a
-	// reassignment adds replicas, the larger number is not reached yet.
+	// ReplicationFactor is the smallest replica count of any partition, because the replicas that a reassignment is
+	// adding do not count yet.
 	ReplicationFactor int64
-	// Assignments say where the replicas are, by partition, ordered by id.
+	// Assignments are sorted by partition.
 	Assignments []Assignment
-	// Entries are the topic's settings, inherited ones included, by key.
+	// Entries are the topic's settings by key, including inherited ones.
 	Entries map[string]Entry
-	// Rights are what the principal may do with the topic, as the snapshot has it.
+	// Rights are the principal's authorized operations on the topic.
 	Rights Rights
-	// MostReplicas is the largest: while a partition is reassigned it has old and new replicas together.
+	// MostReplicas is the largest replica count. During a reassignment, it includes both old and new replicas.
 	MostReplicas int64
 }
 
-// Assignment is where the replicas of one partition are.
+// Assignment describes the replicas of one partition.
 type Assignment struct {
-	// Partition is the partition's id.
 	Partition int64
-	// Replicas are the brokers that hold it, the preferred leader first.
+	// Replicas are broker IDs, the preferred leader first.
 	Replicas []int64
-	// InSync are those of them that are in sync.
+	// InSync are the in-sync replicas.
 	InSync []int64
-	// Leader is the broker that leads it; -1 while none does.
+	// Leader is -1 if the partition has no leader.
 	Leader int64
 }
 
 // Entry is one setting as the broker reports it.
 type Entry struct {
-	// Value is the effective text; HasValue is false for sensitive entries, which
-	// brokers report without one.
+	// Value is the effective value. HasValue is false for sensitive entries, whose values brokers hide.
 	Value    string
 	HasValue bool
-	// Override says that the topic itself sets it (DYNAMIC_TOPIC_CONFIG); anything
-	// else is inherited.
+	// Override is set for topic-level overrides (DYNAMIC_TOPIC_CONFIG). All other entries are inherited.
 	Override bool
-	// Source is Kafka's name of where the value comes from, such as
-	// STATIC_BROKER_CONFIG.
+	// Source is the config source, such as STATIC_BROKER_CONFIG.
 	Source string
-	// ReadOnly and Sensitive are the broker's own marks.
+	// ReadOnly and Sensitive are flags from the broker.
 	ReadOnly, Sensitive bool
-	// Type is the type that the broker gives the setting; Text where it names none.
+	// Type is the type that the broker reports, or Text if it reports none.
 	Type topicconfig.Type
 }
 
@@ -76,13 +70,12 @@ func (t Topic) Effective() topicconfig.Settings {
 	return t.collect(func(Entry) bool { return true })
 }
 
-// Overrides returns the settings that the topic itself sets and that can be
-// managed: sensitive and read-only entries are left out.
+// Overrides returns the topic-level overrides, except for sensitive and read-only ones, which cannot be managed.
 func (t Topic) Overrides() topicconfig.Settings {
 	return t.collect(func(e Entry) bool { return e.Override && !e.ReadOnly && !e.Sensitive })
 }
 
-// collect gathers the entries that have a value and pass.
+// collect returns the entries that have a value and match the filter.
 func (t Topic) collect(pass func(Entry) bool) topicconfig.Settings {
 	settings := topicconfig.Settings{}
 	for key, entry := range t.Entries {
@@ -90,10 +83,11 @@ func (t Topic) collect(pass func(Entry) bool) topicconfig.Settings {
 			settings[key] = entry.Value
 		}
 	}
+
 	return settings
 }
 
-// topicID spells an id as Kafka's own tools do; the zero id is none.
+// topicID formats an ID like Kafka's tools. The zero ID yields "".
 func topicID(id [16]byte) string {
 	if id == ([16]byte{}) {
 		return ""
@@ -101,31 +95,34 @@ func topicID(id [16]byte) string {
 	return base64.RawURLEncoding.EncodeToString(id[:])
 }
 
-// topicFromMetadata reads what metadata tells of a topic.
 func topicFromMetadata(answer kmsg.MetadataResponseTopic) Topic {
 	topic := Topic{
 		ID: topicID(answer.TopicID), Internal: answer.IsInternal,
 		Partitions: int64(len(answer.Partitions)), Rights: rightsFrom(answer.AuthorizedOperations),
 	}
+
 	if answer.Topic != nil {
 		topic.Name = *answer.Topic
 	}
+
 	for _, partition := range answer.Partitions {
 		replicas := int64(len(partition.Replicas))
 		if replicas > 0 && (topic.ReplicationFactor == 0 || replicas < topic.ReplicationFactor) {
 			topic.ReplicationFactor = replicas
 		}
+
 		topic.MostReplicas = max(topic.MostReplicas, replicas)
 		topic.Assignments = append(topic.Assignments, Assignment{
 			Partition: int64(partition.Partition), Leader: int64(partition.Leader),
 			Replicas: brokerIDs(partition.Replicas), InSync: brokerIDs(partition.ISR),
 		})
 	}
+
 	slices.SortFunc(topic.Assignments, func(a, b Assignment) int { return cmp.Compare(a.Partition, b.Partition) })
 	return topic
 }
 
-// brokerIDs are node ids as other packages use them.
+// brokerIDs converts node IDs to the type that other packages use.
 func brokerIDs(ids []int32) []int64 {
 	wide := make([]int64, 0, len(ids))
 	for _, id := range ids {
@@ -134,7 +131,6 @@ func brokerIDs(ids []int32) []int64 {
 	return wide
 }
 
-// entry reads a setting's value and marks.
 func entry(value *string, source kmsg.ConfigSource, readOnly, sensitive bool) Entry {
 	e := Entry{
 		HasValue:  value != nil && !sensitive,
@@ -143,19 +139,21 @@ func entry(value *string, source kmsg.ConfigSource, readOnly, sensitive bool) En
 		ReadOnly:  readOnly,
 		Sensitive: sensitive,
 	}
+
 	if e.HasValue {
 		e.Value = *value
 	}
+
 	return e
 }
 
-// entriesFromCreate reads the settings that a CreateTopics answer carries (KIP-525).
-// It is nil for an answer without them: from a cluster older than 2.4, and where
-// entries do not say what sets them.
+// entriesFromCreate converts the settings in a CreateTopics response (KIP-525). It returns nil if there are none, as
+// before Kafka 2.4, or if they lack a config source.
 func entriesFromCreate(answer []kmsg.CreateTopicsResponseTopicConfig) map[string]Entry {
 	if len(answer) == 0 {
 		return nil
 	}
+
 	entries := make(map[string]Entry, len(answer))
 	for _, config := range answer {
 		if config.Source <= 0 {
@@ -164,10 +162,11 @@ func entriesFromCreate(answer []kmsg.CreateTopicsResponseTopicConfig) map[string
 		source := kmsg.ConfigSource(config.Source)
 		entries[config.Name] = entry(config.Value, source, config.ReadOnly, config.IsSensitive)
 	}
+
 	return entries
 }
 
-// entriesFromDescribe reads a DescribeConfigs answer.
+// entriesFromDescribe converts the settings in a DescribeConfigs response.
 func entriesFromDescribe(answer []kmsg.DescribeConfigsResponseResourceConfig) map[string]Entry {
 	entries := make(map[string]Entry, len(answer))
 	for _, config := range answer {
@@ -175,6 +174,7 @@ func entriesFromDescribe(answer []kmsg.DescribeConfigsResponseResourceConfig) ma
 		described.Type = declaredTypes[config.ConfigType]
 		entries[config.Name] = described
 	}
+
 	return entries
 }
 
@@ -183,14 +183,14 @@ func sortedNames[V any](m map[string]V) []string {
 	return slices.Sorted(maps.Keys(m))
 }
 
-// Rights are the operations that the principal is allowed on a topic (KIP-430), as
-// the bits of Kafka's AclOperation; 0 where the cluster does not tell.
+// Rights is a principal's authorized operations (KIP-430), as a bit set of AclOperation codes. For a topic, 0 means
+// that the cluster does not report them.
 type Rights int32
 
-// Operation is an operation of Kafka's access control on topics.
+// Operation is an ACL operation.
 type Operation int
 
-// The operations that this provider needs, by AclOperation's codes (Apache Kafka 4.4).
+// The operations that the provider needs, with their AclOperation codes (Apache Kafka 4.4).
 const (
 	OperationCreate       Operation = 5
 	OperationDelete       Operation = 6
@@ -199,24 +199,24 @@ const (
 	OperationAlterConfigs Operation = 11
 )
 
-// Grants reports whether the cluster tells of a right.
+// Grants reports whether the operation is known to be allowed.
 func (r Rights) Grants(operation Operation) bool {
 	return r&(1<<operation) != 0
 }
 
-// Denies reports whether the cluster tells of the rights, and this one is not among them.
+// Denies reports whether the operation is known to be denied.
 func (r Rights) Denies(operation Operation) bool {
 	return r != 0 && !r.Grants(operation)
 }
 
-// write reports whether any of the rights is one to change something.
+// write reports whether any modifying operation is allowed.
 func (r Rights) write() bool {
 	return r.Grants(OperationCreate) || r.Grants(OperationDelete) || r.Grants(OperationAlter) ||
 		r.Grants(OperationAlterConfigs)
 }
 
-// rightsFrom reads the bits. Metadata shows a topic only to those who may describe
-// it, so bits without that one come from a cluster that does not tell.
+// rightsFrom converts a topic's authorized operations. Metadata lists a topic only to principals with Describe, so a
+// set without Describe means that the cluster does not report operations.
 func rightsFrom(bits int32) Rights {
 	if rights := Rights(bits); bits != math.MinInt32 && rights.Grants(OperationDescribe) {
 		return rights
@@ -224,7 +224,7 @@ func rightsFrom(bits int32) Rights {
 	return 0
 }
 
-// MayWrite reports whether the cluster tells of a right to change a topic of that name, which need not exist.
+// MayWrite reports whether the principal is known to be allowed to modify a topic, which need not exist.
 func (c *Client) MayWrite(ctx context.Context, name string) bool {
 	topic, _ := c.lookup(ctx, name)
 	return topic.Rights.write()
@@ -252,24 +252,25 @@ func (c *Client) MayDeleteAnyTopic(ctx context.Context) bool {
 	return allowed
 }
 
-// readsOnly reports whether the principal may change nothing that the cluster shows: no
-// topic grants a right to write, and the cluster none to create. Such credentials
-// plan and never apply. Where any of it is not told, or there is no topic to tell it, the answer is no.
+// readsOnly reports whether the principal can neither modify a visible topic nor create topics, as is typical of
+// plan-only credentials. It returns false if operations are not reported or no topic is visible.
 func (c *Client) readsOnly(ctx context.Context, topics map[string]Topic) (bool, error) {
 	if len(topics) == 0 {
 		return false, nil
 	}
+
 	for _, topic := range topics {
 		if topic.Rights == 0 || topic.Rights.write() {
 			return false, nil
 		}
 	}
-	// Only now is it worth a request: most principals may write something.
+
+	// This request comes last because most principals can modify some topic.
 	rights, told, err := c.rightsOnCluster(ctx)
 	return told && !rights.Grants(OperationCreate), err
 }
 
-// rightsOnCluster are the principal's own. told is false where brokers do not tell them.
+// rightsOnCluster returns the principal's authorized operations on the cluster, and whether the broker reports them.
 func (c *Client) rightsOnCluster(ctx context.Context) (rights Rights, told bool, err error) {
 	request := kmsg.NewPtrDescribeClusterRequest()
 	request.IncludeClusterAuthorizedOperations = true
@@ -281,7 +282,8 @@ func (c *Client) rightsOnCluster(ctx context.Context) (rights Rights, told bool,
 	if err != nil {
 		return 0, false, err
 	}
-	// No bit at all is what Kafka answers to those who may not describe the cluster (KafkaApis.handleDescribeCluster,
+
+	// A principal without Describe on the cluster gets an empty set (KafkaApis.handleDescribeCluster, Apache Kafka
 	// 4.4).
 	rights = Rights(cluster.ClusterAuthorizedOperations)
 	return rights, cluster.ErrorCode == 0 && rights != math.MinInt32, nil

@@ -24,7 +24,7 @@ import (
 	"time"
 )
 
-// Authority signs certificates. PEM is its own.
+// Authority is a certificate authority. PEM is its certificate.
 type Authority struct {
 	PEM string
 
@@ -44,33 +44,37 @@ type CertificateOptions struct {
 	Expired bool
 }
 
-// NewAuthority makes a certificate that signs others.
+// NewAuthority creates a self-signed CA.
 func NewAuthority(name string) (*Authority, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
 	}
+
 	template := certificateTemplate(name)
 	template.IsCA, template.BasicConstraintsValid, template.KeyUsage = true, true, x509.KeyUsageCertSign
 	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	if err != nil {
 		return nil, err
 	}
+
 	return &Authority{PEM: pemText("CERTIFICATE", der), certificate: template, key: key}, nil
 }
 
-// Issue signs a certificate that serves for servers and for clients.
+// Issue returns a certificate that is valid for both server and client authentication.
 func (a *Authority) Issue(options CertificateOptions) (Certificate, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return Certificate{}, err
 	}
+
 	template := certificateTemplate(options.Name)
 	template.KeyUsage = x509.KeyUsageDigitalSignature
 	template.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth}
 	if options.Expired {
 		template.NotAfter = time.Now().Add(-24 * time.Hour)
 	}
+
 	for _, host := range options.Hosts {
 		if ip := net.ParseIP(host); ip != nil {
 			template.IPAddresses = append(template.IPAddresses, ip)
@@ -78,10 +82,12 @@ func (a *Authority) Issue(options CertificateOptions) (Certificate, error) {
 			template.DNSNames = append(template.DNSNames, host)
 		}
 	}
+
 	der, err := x509.CreateCertificate(rand.Reader, template, a.certificate, key.Public(), a.key)
 	if err != nil {
 		return Certificate{}, err
 	}
+
 	private, err := x509.MarshalPKCS8PrivateKey(key)
 	return Certificate{PEM: pemText("CERTIFICATE", der), Key: pemText("PRIVATE KEY", private)}, err
 }
@@ -115,6 +121,7 @@ func (s *TokenSigner) Token(user string) string {
 	text := encoded(map[string]any{"alg": "RS256", "typ": "JWT", "kid": "test"}) + "." + encoded(map[string]any{
 		"sub": user, "aud": "kafka", "iss": "test", "iat": now.Unix(), "exp": now.Add(time.Hour).Unix(),
 	})
+
 	digest := sha256.Sum256([]byte(text))
 	signature, _ := rsa.SignPKCS1v15(rand.Reader, s.key, crypto.SHA256, digest[:]) // never fails
 	return text + "." + base64.RawURLEncoding.EncodeToString(signature)
@@ -125,20 +132,19 @@ func encoded(part map[string]any) string {
 	return base64.RawURLEncoding.EncodeToString(text)
 }
 
-// keySet is the public key as brokers read it (RFC 7517).
+// keySet returns the public key as a JSON Web Key Set (RFC 7517).
 func (s *TokenSigner) keySet() string {
 	return fmt.Sprintf(`{"keys": [{"kty": "RSA", "alg": "RS256", "use": "sig", "kid": "test", "n": %q, "e": %q}]}`,
 		base64.RawURLEncoding.EncodeToString(s.key.N.Bytes()),
 		base64.RawURLEncoding.EncodeToString(big.NewInt(int64(s.key.E)).Bytes()))
 }
 
-// TokenServer gives tokens for client credentials (RFC 6749, 4.4).
+// TokenServer is a token endpoint for the client credentials grant (RFC 6749, 4.4).
 type TokenServer struct {
 	URL string
 }
 
-// StartTokenServer starts one that gives the tokens of signer to any client with this secret. The client's id becomes
-// the user.
+// StartTokenServer starts an endpoint that issues tokens to any client with the secret. The client ID is the subject.
 func StartTokenServer(tb testing.TB, signer *TokenSigner, secret string) *TokenServer {
 	tb.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -146,10 +152,11 @@ func StartTokenServer(tb testing.TB, signer *TokenSigner, secret string) *TokenS
 		if id == "" {
 			id, given = r.PostFormValue("client_id"), r.PostFormValue("client_secret")
 		}
+
 		w.Header().Set("Content-Type", "application/json")
 		if given != secret {
 			w.WriteHeader(http.StatusUnauthorized)
-			// Repeats what it was sent, as careless servers do.
+			// Echo the secret, as careless servers do.
 			_, _ = fmt.Fprintf(w, `{"error":"invalid_client","error_description":"no client has the secret %s"}`, given)
 			return
 		}

@@ -1,17 +1,17 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package kafkatest gives tests, the demo and the benchmark a Kafka.
+// Package kafkatest provides Kafka clusters for tests, the demo and the benchmark.
 //
-// [StartFake] starts franz-go's fake cluster inside the process. It accepts nearly everything, so what a broker would
-// refuse is tested with [StartReal] or [SharedReal]: Apache Kafka itself, as a Java process on loopback ports. Such
-// tests have the build tag "real".
+// [StartFake] runs franz-go's fake cluster in the process. It accepts almost any request, so broker validation is
+// tested with [StartReal] or [SharedReal], which run Apache Kafka in KRaft or ZooKeeper mode as a Java process on
+// loopback ports. Such tests have the build tag "real".
 //
-// Optionally a real cluster enforces the reserved-storage rule through Kafka's own policies. That rule is written a
-// second time, in Java, from the published text: where it and the provider differ, one of them is wrong.
+// A real cluster can enforce the reserved storage rule through Kafka's policy plugins. The rule is implemented
+// independently in Java from the published text, so a disagreement with the provider reveals a bug in one of them.
 //
-// A broker learns a few milliseconds later what the controller has written. [Real.Settle] waits for that.
+// Brokers see the controller's writes a few milliseconds late. [Real.Settle] waits for them.
 //
-// Kafka's jars and our compiled classes are in the user's cache folder, under terraform-provider-kafkastorage. They may
-// be deleted at any time.
+// Kafka's jars and our compiled classes are kept under terraform-provider-kafkastorage in the user's cache directory,
+// and can be deleted at any time.
 package kafkatest

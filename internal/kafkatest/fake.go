@@ -28,27 +28,28 @@ type FakeOptions struct {
 	Brokers int
 	// ClusterID replaces kfake's constant cluster ID.
 	ClusterID string
-	// Version is a release such as "3.8", whose requests and, with Config, tiered settings the cluster is limited to.
+	// Version limits the supported requests to those of a release such as "3.8". With Config, it also limits the tiered
+	// storage settings.
 	Version string
-	// Config are broker settings, such as log.segment.bytes, as far as kfake knows them.
+	// Config contains broker settings that kfake supports, such as log.segment.bytes.
 	Config map[string]string
-	// Shown are further broker settings, without any effect.
+	// Shown contains broker settings that are reported but have no effect.
 	Shown map[string]string
-	// Rights switch access control on: every client has these and no others.
+	// Rights enables authorization. Every client has exactly these permissions.
 	Rights []Right
-	// Users are the passwords of those who may log in, by PLAIN or SCRAM-SHA-512, and may do everything.
+	// Users maps super users to their passwords for PLAIN and SCRAM-SHA-512.
 	Users map[string]string
-	// BareCreations leaves the new topic's settings out of the answer to its creation, as Kafka did before 2.4.
+	// BareCreations omits the settings from CreateTopics responses, as Kafka did before 2.4.
 	BareCreations bool
-	// Settings are topic settings beside those of Kafka 4.4, or in place of them.
+	// Settings adds to or replaces the topic settings of Kafka 4.4.
 	Settings map[string]FakeSetting
-	// Delay is how late each answer comes, as over a network.
+	// Delay simulates network latency for each response.
 	Delay time.Duration
-	// Options are further options of kfake.
+	// Options are passed to kfake.
 	Options []kfake.Opt
 }
 
-// EventStreamsFake has the defaults of IBM Event Streams, as far as kfake knows them.
+// EventStreamsFake returns the defaults of IBM Event Streams that kfake supports.
 func EventStreamsFake() FakeOptions {
 	return FakeOptions{Config: map[string]string{
 		"log.retention.bytes":        "1073741824",
@@ -58,10 +59,10 @@ func EventStreamsFake() FakeOptions {
 	}}
 }
 
-// Fake is a cluster inside the process. It answers Kafka's protocol, but refuses hardly any request: for that, a test
-// needs a real broker.
+// Fake is an in-process cluster. It speaks the Kafka protocol but validates little, so tests of rejections need a real
+// broker.
 type Fake struct {
-	// Cluster is franz-go's fake itself.
+	// Cluster is the underlying kfake cluster.
 	Cluster *kfake.Cluster
 
 	brokerConfig  map[string]string
@@ -70,11 +71,11 @@ type Fake struct {
 
 	mu       sync.Mutex
 	requests []Request
-	messages map[int16]string // of brokers, by the error code that they go with
+	messages map[int16]string // broker messages, by error code
 	disks    *FakeDisks
 }
 
-// StartFake starts a fake cluster and closes it with the test.
+// StartFake starts a fake cluster that is closed when the test ends.
 func StartFake(tb testing.TB, options FakeOptions) *Fake {
 	tb.Helper()
 	fake, err := NewFake(options)
@@ -90,6 +91,7 @@ func NewFake(options FakeOptions) (*Fake, error) {
 	if options.Brokers == 0 {
 		options.Brokers = 3
 	}
+
 	wire := &wire{}
 	opts := append([]kfake.Opt{
 		kfake.NumBrokers(options.Brokers), kfake.DefaultNumPartitions(1),
@@ -103,70 +105,82 @@ func NewFake(options FakeOptions) (*Fake, error) {
 		if err != nil {
 			return nil, err
 		}
-		// The user's name is Kafka's own wildcard for principals.
+		// "*" is Kafka's wildcard principal.
 		opts = append(opts, kfake.EnableACLs(), kfake.User("PLAIN", "*", "unused", acls...))
 	}
+
 	if len(options.Users) > 0 {
 		opts = append(opts, kfake.EnableSASL())
 	}
+
 	for user, password := range options.Users {
 		opts = append(opts, kfake.Superuser("PLAIN", user, password), kfake.Superuser("SCRAM-SHA-512", user, password))
 	}
+
 	settings := maps.Clone(options.Settings)
 	if options.Version != "" {
 		requests := kversion.FromString("v" + options.Version)
 		if requests == nil {
 			return nil, fmt.Errorf("%q is no version of Kafka", options.Version)
 		}
+
 		opts = append(opts, kfake.MaxVersions(requests))
 		version, err := topicconfig.ParseVersion(options.Version)
 		if err != nil {
-			version = topicconfig.Version{Major: 1} // 0.x, older than any setting that has come since
+			version = topicconfig.Version{Major: 1} // 0.x predates all of these settings
 		}
 		if settings == nil {
 			settings = map[string]FakeSetting{}
 		}
+
 		for _, key := range slices.Concat(topicconfig.TieredKeys(), []string{topicconfig.RemoteLogDeleteOnDisable}) {
 			if since := topicconfig.KeySince(key); version.Before(since.Major, since.Minor) {
 				settings[key] = FakeSetting{Absent: true}
 			}
 		}
 	}
+
 	if len(options.Config) > 0 {
 		opts = append(opts, kfake.BrokerConfigs(options.Config))
 	}
+
 	cluster, err := kfake.NewCluster(opts...)
 	if err != nil {
 		return nil, fmt.Errorf("starting a fake cluster: %w", err)
 	}
+
 	f := &Fake{
 		Cluster: cluster, brokerConfig: options.Config, topicSettings: settings, wire: wire,
 		messages: map[int16]string{},
 	}
+
 	wire.complete = func(request kmsg.Request, response kmsg.Response) bool {
 		completed := !options.BareCreations && f.completeCreate(request, response)
 		shown := completeDescribe(options.Shown, request, response)
 		return f.addWords(response) || f.completeDisks(response) || completed || shown
 	}
-	// A control for one kind of request runs before this one, so one that answers has to note its requests itself.
+
+	// Control functions for a specific request run first, so those that respond must record the request themselves.
 	cluster.Control(func(request kmsg.Request) (kmsg.Response, error, bool) {
 		cluster.KeepControl()
 		f.note(request)
 		return nil, nil, false
 	})
+
 	if len(options.Config) > 0 || len(options.Settings) > 0 {
 		cluster.ControlKey(int16(kmsg.DescribeConfigs), f.describeConfigs)
 	}
+
 	return f, nil
 }
 
-// Right allows one operation, by Kafka's own name for it: on a topic, on all topics ("*"), or on the cluster ("").
+// Right allows one Kafka operation on a topic, on all topics ("*"), or on the cluster ("").
 type Right struct {
 	Operation string
 	Topic     string
 }
 
-// RightsOn lists operations on one topic.
+// RightsOn allows several operations on one topic.
 func RightsOn(topic string, operations ...string) []Right {
 	var rights []Right
 	for _, operation := range operations {
@@ -182,25 +196,28 @@ func aclsOf(rights []Right) ([]kfake.ACL, error) {
 		if err != nil {
 			return nil, fmt.Errorf("%q is no operation: %w", right.Operation, err)
 		}
+
 		acl := kfake.ACL{
 			Resource: kmsg.ACLResourceTypeTopic, Name: right.Topic, Pattern: kmsg.ACLResourcePatternTypeLiteral,
 			Operation: operation, Allow: true,
 		}
+
 		if right.Topic == "" {
 			acl.Resource, acl.Name = kmsg.ACLResourceTypeCluster, "kafka-cluster"
 		}
 		acls = append(acls, acl)
 	}
+
 	return acls, nil
 }
 
-// Close ends the cluster.
+// Close stops the cluster.
 func (f *Fake) Close() { f.Cluster.Close() }
 
 // Bootstrap returns the brokers' addresses, separated by commas.
 func (f *Fake) Bootstrap() string { return strings.Join(f.Cluster.ListenAddrs(), ",") }
 
-// Leave takes a broker out of the cluster, as a restart does for a while. The last one is the controller and stays.
+// Leave removes a broker, as during a restart. The last broker is the controller and must stay.
 func (f *Fake) Leave(tb testing.TB, id int32) {
 	tb.Helper()
 	if err := f.Cluster.RemoveNode(id); err != nil {
@@ -208,7 +225,7 @@ func (f *Fake) Leave(tb testing.TB, id int32) {
 	}
 }
 
-// CreateTopic creates a topic behind Terraform's back.
+// CreateTopic creates a topic outside Terraform.
 func (f *Fake) CreateTopic(tb testing.TB, name string, partitions int32, settings map[string]string) {
 	tb.Helper()
 	if err := f.Cluster.CreateTopic(name, partitions, settings); err != nil {
@@ -219,25 +236,27 @@ func (f *Fake) CreateTopic(tb testing.TB, name string, partitions int32, setting
 // Has reports whether a topic exists.
 func (f *Fake) Has(name string) bool { return f.Cluster.TopicInfo(name) != nil }
 
-// Partitions returns how many partitions a topic has; 0 where there is no such topic.
+// Partitions returns a topic's partition count, or 0 if it does not exist.
 func (f *Fake) Partitions(name string) int { return len(f.Cluster.PartitionInfos(name)) }
 
-// Overrides returns the settings that a topic itself sets; nil where there is no such topic.
+// Overrides returns a topic's overrides, or nil if it does not exist.
 func (f *Fake) Overrides(name string) map[string]string {
 	info := f.Cluster.TopicInfo(name)
 	if info == nil {
 		return nil
 	}
+
 	overrides := map[string]string{}
 	for key, value := range info.Configs {
 		if value != nil {
 			overrides[key] = *value
 		}
 	}
+
 	return overrides
 }
 
-// Alter sets settings of a topic, as an operator with another tool would.
+// Alter changes a topic's settings outside Terraform.
 func (f *Fake) Alter(ctx context.Context, topic string, settings map[string]string) error {
 	client, err := kgo.NewClient(kgo.SeedBrokers(f.Cluster.ListenAddrs()...))
 	if err != nil {
@@ -249,13 +268,12 @@ func (f *Fake) Alter(ctx context.Context, topic string, settings map[string]stri
 
 // Request is a request that a fake cluster has received.
 type Request struct {
-	// Name is Kafka's name of it.
-	Name string
-	// ValidateOnly means that it was to change nothing.
+	// Name is the name of the request, such as CreateTopics.
+	Name         string
 	ValidateOnly bool
-	// Topics are the topics that it names, other resources included.
+	// Topics are the names of the topics and other resources in the request.
 	Topics []string
-	// Partitions is how many partitions a creation asks for, and Settings the names of the settings that it gives.
+	// Partitions and Settings are the partition count and the setting names of a CreateTopics request.
 	Partitions int
 	Settings   []string
 }
@@ -267,6 +285,7 @@ func (f *Fake) note(request kmsg.Request) {
 			noted.Topics = append(noted.Topics, *topic)
 		}
 	}
+
 	switch r := request.(type) {
 	case *kmsg.CreateTopicsRequest:
 		for _, topic := range r.Topics {
@@ -298,20 +317,22 @@ func (f *Fake) note(request kmsg.Request) {
 			add(&resource.ResourceName)
 		}
 	}
+
 	f.mu.Lock()
 	defer f.mu.Unlock()
+
 	f.requests = append(f.requests, noted)
 }
 
-// Received returns the requests since the last [Fake.ForgetRequests], in order, without ApiVersions, which opens every
-// connection.
+// Received returns the requests since the last [Fake.ForgetRequests], in order. It omits ApiVersions, which starts
+// every connection.
 func (f *Fake) Received() []Request {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(f.requests), func(r Request) bool { return r.Name == "ApiVersions" })
 }
 
-// Requests counts them by name.
+// Requests counts the received requests by name.
 func (f *Fake) Requests() map[string]int {
 	counts := map[string]int{}
 	for _, request := range f.Received() {
@@ -320,7 +341,7 @@ func (f *Fake) Requests() map[string]int {
 	return counts
 }
 
-// ForgetRequests starts counting anew.
+// ForgetRequests clears the request log.
 func (f *Fake) ForgetRequests() {
 	f.mu.Lock()
 	defer f.mu.Unlock()

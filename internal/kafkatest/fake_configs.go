@@ -13,54 +13,54 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// FakeSetting is how a broker reports a topic setting.
+// FakeSetting describes how the fake reports a topic setting.
 type FakeSetting struct {
-	// Type is Kafka's name of the type, such as BOOLEAN; empty names none.
+	// Type is a config type such as BOOLEAN, or empty.
 	Type string
-	// Default is the value where no topic sets another.
+	// Default applies to topics without an override.
 	Default string
-	// Sensitive settings have their value in the answer, unlike a broker's, so that a leak shows.
+	// Unlike a broker, the fake returns the values of Sensitive settings, so that tests can detect leaks.
 	Sensitive, ReadOnly bool
-	// Own means that every topic has it as if the topic itself had set it, which is how some
-	// services show what they manage.
+	// Own reports the setting as an override on every topic, as some services do for settings that they manage.
 	Own bool
-	// Absent means that the broker does not know the setting, though Kafka 4.4 does.
+	// Absent removes a setting that Kafka 4.4 has.
 	Absent bool
 }
 
-// removed are settings of the table that Kafka 4.4 no longer has.
+// removed lists the settings in package topicconfig that Kafka 4.4 no longer has.
 var removed = []string{"message.downconversion.enable", "message.format.version"}
 
-// describeConfigs answers DescribeConfigs of topics as Kafka 4.4 does: every
-// setting under its topic name, with the broker's value as its default. kfake
-// itself reports a changed broker setting under the broker's name only, beside an
-// unchanged default, so that topics would not follow their brokers. Requests that
-// also ask for brokers are kfake's to answer.
+// describeConfigs describes topics like Kafka 4.4: every setting appears under its topic-level name and inherits the
+// broker's value. kfake reports a changed broker setting only under its broker-level name, so topics would not inherit
+// it. Requests that include brokers are left to kfake.
 //
-// It is installed only where the fake has settings of its own, because an
-// answer given here passes by kfake's faults and ACLs.
+// It is installed only if the fake has custom settings, because its responses bypass kfake's faults and ACLs.
 func (f *Fake) describeConfigs(request kmsg.Request) (kmsg.Response, error, bool) {
 	f.Cluster.KeepControl()
 	describe, ok := request.(*kmsg.DescribeConfigsRequest)
 	if !ok {
 		return nil, nil, false
 	}
+
 	for _, resource := range describe.Resources {
 		if resource.ResourceType != kmsg.ConfigResourceTypeTopic {
 			return nil, nil, false
 		}
 	}
+
 	f.note(request)
 	infos := map[string]*kfake.TopicInfo{}
-	f.Cluster.SleepControl(func() { // the cluster answers no questions while it runs a control
+	f.Cluster.SleepControl(func() { // the cluster is blocked while a control function runs
 		for _, resource := range describe.Resources {
 			infos[resource.ResourceName] = f.Cluster.TopicInfo(resource.ResourceName)
 		}
 	})
+
 	response, ok := describe.ResponseKind().(*kmsg.DescribeConfigsResponse)
 	if !ok {
 		return nil, nil, false
 	}
+
 	for _, resource := range describe.Resources {
 		answer := kmsg.NewDescribeConfigsResponseResource()
 		answer.ResourceType, answer.ResourceName = resource.ResourceType, resource.ResourceName
@@ -71,10 +71,11 @@ func (f *Fake) describeConfigs(request kmsg.Request) (kmsg.Response, error, bool
 		}
 		response.Resources = append(response.Resources, answer)
 	}
+
 	return response, nil, true
 }
 
-// configTypes are Kafka's names of our types.
+// configTypes maps our types to Kafka's.
 var configTypes = map[topicconfig.Type]kmsg.ConfigType{
 	topicconfig.Text: kmsg.ConfigTypeString, topicconfig.List: kmsg.ConfigTypeList,
 	topicconfig.Bool: kmsg.ConfigTypeBoolean, topicconfig.Int: kmsg.ConfigTypeInt,
@@ -89,21 +90,25 @@ func (f *Fake) topicConfigs(info *kfake.TopicInfo) []kmsg.DescribeConfigsRespons
 	for _, key := range removed {
 		delete(values, key)
 	}
+
 	for key, setting := range f.topicSettings {
 		values[key] = setting.Default
 		if setting.Own {
 			sources[key] = kmsg.ConfigSourceDynamicTopicConfig
 		}
 	}
+
 	for key := range static {
 		sources[key] = kmsg.ConfigSourceStaticBrokerConfig
 	}
+
 	for key, value := range info.Configs {
 		if value != nil {
 			values[key] = *value
 			sources[key] = kmsg.ConfigSourceDynamicTopicConfig
 		}
 	}
+
 	var configs []kmsg.DescribeConfigsResponseResourceConfig
 	for _, key := range values.Keys() {
 		config := kmsg.NewDescribeConfigsResponseResourceConfig()
@@ -111,9 +116,11 @@ func (f *Fake) topicConfigs(info *kfake.TopicInfo) []kmsg.DescribeConfigsRespons
 		if config.Source == 0 {
 			config.Source = kmsg.ConfigSourceDefaultConfig
 		}
+
 		if spec, known := topicconfig.SpecOf(key); known {
 			config.ConfigType = configTypes[spec.Type]
 		}
+
 		if setting, ours := f.topicSettings[key]; ours {
 			if setting.Absent {
 				continue
@@ -123,27 +130,30 @@ func (f *Fake) topicConfigs(info *kfake.TopicInfo) []kmsg.DescribeConfigsRespons
 		}
 		configs = append(configs, config)
 	}
+
 	return configs
 }
 
-// completeCreate puts the settings of new topics, with their sources, into the
-// answer to a creation, as Kafka has done since 2.4 (KIP-525); kfake answers with the
-// topic's own settings only. Validate-only creations stay bare: without broker
-// settings of its own the fake's topics have kfake's defaults, which are not Kafka's.
+// completeCreate adds all settings and their sources to a CreateTopics response, as Kafka has done since 2.4 (KIP-525);
+// kfake returns only the overrides. Validate-only responses are left alone, because without custom settings the fake's
+// topics have kfake's defaults, which differ from Kafka's.
 func (f *Fake) completeCreate(request kmsg.Request, response kmsg.Response) bool {
 	create, ok := response.(*kmsg.CreateTopicsResponse)
 	if !ok || create.Version < 5 || validateOnly(request) {
 		return false
 	}
+
 	for i := range create.Topics {
 		topic := &create.Topics[i]
 		if topic.ErrorCode != 0 {
 			continue
 		}
+
 		info := &kfake.TopicInfo{Configs: map[string]*string{}}
 		for _, own := range topic.Configs {
 			info.Configs[own.Name] = own.Value
 		}
+
 		topic.Configs = nil
 		for _, config := range f.topicConfigs(info) {
 			whole := kmsg.NewCreateTopicsResponseTopicConfig()
@@ -152,26 +162,29 @@ func (f *Fake) completeCreate(request kmsg.Request, response kmsg.Response) bool
 			topic.Configs = append(topic.Configs, whole)
 		}
 	}
+
 	return true
 }
 
-// completeDescribe puts further settings into an answer about a broker, as far as they
-// were asked for.
+// completeDescribe adds the requested extra settings to the description of a broker.
 func completeDescribe(shown map[string]string, request kmsg.Request, response kmsg.Response) (changed bool) {
 	describe, asked := request.(*kmsg.DescribeConfigsRequest)
 	answer, ok := response.(*kmsg.DescribeConfigsResponse)
 	if !ok || !asked || len(shown) == 0 {
 		return false
 	}
+
 	names := map[string][]string{}
 	for _, resource := range describe.Resources {
 		names[resource.ResourceName] = resource.ConfigNames
 	}
+
 	for i := range answer.Resources {
 		resource := &answer.Resources[i]
 		if resource.ResourceType != kmsg.ConfigResourceTypeBroker || resource.ErrorCode != 0 {
 			continue
 		}
+
 		for name, value := range shown {
 			if wanted := names[resource.ResourceName]; wanted == nil || slices.Contains(wanted, name) {
 				config := kmsg.NewDescribeConfigsResponseResourceConfig()
@@ -182,5 +195,6 @@ func completeDescribe(shown map[string]string, request kmsg.Request, response km
 			}
 		}
 	}
+
 	return changed
 }

@@ -12,11 +12,12 @@ import (
 
 type listenFunc func(network, address string) (net.Listener, error)
 
-// late makes the answers of a server come late by a span of time.
+// late adds latency to a server's responses.
 func late(listen listenFunc, by time.Duration) listenFunc {
 	if by == 0 {
 		return listen
 	}
+
 	return func(network, address string) (net.Listener, error) {
 		listener, err := listen(network, address)
 		return &lateListener{Listener: listener, by: by}, err
@@ -34,6 +35,7 @@ func (l *lateListener) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	c := &lateConn{Conn: conn, by: l.by, answers: make(chan lateAnswer, 100), closed: make(chan struct{})}
 	go c.send()
 	return c, nil
@@ -44,7 +46,7 @@ type lateAnswer struct {
 	data []byte
 }
 
-// lateConn has answers on their way while the server goes on.
+// lateConn delays responses without blocking the server.
 type lateConn struct {
 	net.Conn
 	by      time.Duration
@@ -53,7 +55,7 @@ type lateConn struct {
 	closed  chan struct{}
 }
 
-// Write puts an answer on its way.
+// Write queues a response.
 func (c *lateConn) Write(p []byte) (int, error) {
 	select {
 	case c.answers <- lateAnswer{due: time.Now().Add(c.by), data: bytes.Clone(p)}:
@@ -77,7 +79,7 @@ func (c *lateConn) send() {
 	}
 }
 
-// Close ends the connection.
+// Close closes the connection.
 func (c *lateConn) Close() error {
 	c.once.Do(func() { close(c.closed) })
 	return c.Conn.Close()

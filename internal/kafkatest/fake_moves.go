@@ -16,11 +16,10 @@ import (
 	"github.com/twmb/franz-go/pkg/kversion"
 )
 
-// FakeMoves gives a fake cluster replicas that can be moved. kfake itself places
-// them by a fixed pattern, and accepts a reassignment without doing it.
+// FakeMoves adds partition reassignment to a fake cluster. kfake places replicas in a fixed pattern and ignores
+// reassignments.
 //
-// Its answers to Metadata and to the two requests about reassignments pass by the
-// faults of the fake.
+// Its responses to Metadata and to both reassignment requests bypass the fake's faults.
 type FakeMoves struct {
 	fake  *Fake
 	relay *kgo.Client
@@ -32,24 +31,22 @@ type FakeMoves struct {
 	onMove func()
 }
 
-// fakePartition names a partition.
 type fakePartition struct {
 	topic     string
 	partition int32
 }
 
-// fakeReplicas are the replicas of a partition as metadata shows them, and, while
-// it moves, what comes of them.
+// fakeReplicas are a partition's replicas in the metadata, and its running reassignment, if any.
 type fakeReplicas struct {
 	replicas, adding, removing []int32
 	moving                     bool
-	left                       int // listings that still show the move
+	left                       int // remaining listings that show the reassignment
 }
 
-// relayVersion is the version of our own metadata requests, which go through; clients use a newer one.
+// relayVersion marks our own metadata requests, which are passed to kfake. Clients use a newer version.
 const relayVersion = 12
 
-// Moves installs movable replicas. A move ends after it has been listed once.
+// Moves enables reassignments. By default, each finishes after it has been listed once.
 func (f *Fake) Moves(tb testing.TB) *FakeMoves {
 	tb.Helper()
 	versions := kversion.Stable()
@@ -66,22 +63,22 @@ func (f *Fake) Moves(tb testing.TB) *FakeMoves {
 	return m
 }
 
-// Place puts a partition's replicas on brokers. A partition without brokers shows
-// an error in metadata, as one does that is not ready.
+// Place assigns a partition's replicas. Without brokers, the metadata reports an error, as for a partition that is not
+// ready.
 func (m *FakeMoves) Place(topic string, partition int32, brokers ...int32) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.placed[fakePartition{topic, partition}] = &fakeReplicas{replicas: brokers}
 }
 
-// Begin starts a move behind the provider's back.
+// Begin starts a reassignment outside the provider.
 func (m *FakeMoves) Begin(topic string, partition int32, target ...int32) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.begin(fakePartition{topic, partition}, target)
 }
 
-// Last sets how many more listings show a move before it ends; with a negative number it never ends.
+// Last sets how many more listings show a reassignment before it finishes. If negative, it never finishes.
 func (m *FakeMoves) Last(listings int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -91,14 +88,14 @@ func (m *FakeMoves) Last(listings int) {
 	}
 }
 
-// Lag leaves a topic's last partition out of so many answers to Metadata, as a broker does that has not heard of it.
+// Lag omits a topic's last partition from a number of metadata responses, like a lagging broker.
 func (m *FakeMoves) Lag(answers int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.behind = answers
 }
 
-// Cancel ends what moves and puts the old replicas back.
+// Cancel cancels reassignments and restores the old replicas.
 func (m *FakeMoves) Cancel() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -107,7 +104,7 @@ func (m *FakeMoves) Cancel() {
 	}
 }
 
-// OnMove has a function called when a client starts a move.
+// OnMove registers a callback for when a client starts a reassignment.
 func (m *FakeMoves) OnMove(do func()) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -124,66 +121,73 @@ func (m *FakeMoves) Replicas(topic string, partition int32) []int32 {
 	return nil
 }
 
-// begin shows the old and the new replicas together. The caller has the lock.
+// begin lists both the old and the new replicas. The caller must hold the lock.
 func (m *FakeMoves) begin(at fakePartition, target []int32) {
 	partition := m.placed[at]
 	if partition == nil {
 		partition = &fakeReplicas{}
 		m.placed[at] = partition
 	}
-	partition.end(partition.adding) // a new move takes the place of one under way
+
+	partition.end(partition.adding) // a new reassignment replaces a running one
 	before := partition.replicas
 	partition.adding, partition.removing = except(target, before), except(before, target)
 	partition.replicas = append(slices.Clone(target), partition.removing...)
 	partition.moving, partition.left = true, m.last
 }
 
-// end takes away the replicas that go.
+// end removes the old replicas.
 func (r *fakeReplicas) end(going []int32) {
 	r.replicas = except(r.replicas, going)
 	r.adding, r.removing, r.moving = nil, nil, false
 }
 
-// except are the elements of one list that are not in the other.
+// except returns the elements of one list that are not in the other.
 func except(list, other []int32) []int32 {
 	return slices.DeleteFunc(slices.Clone(list), func(id int32) bool { return slices.Contains(other, id) })
 }
 
-// metadata answers as the fake does, with the replicas of placed partitions.
+// metadata returns kfake's response with the replicas of placed partitions substituted.
 func (m *FakeMoves) metadata(request kmsg.Request) (kmsg.Response, error, bool) {
 	m.fake.Cluster.KeepControl()
 	asked, ok := request.(*kmsg.MetadataRequest)
 	if !ok || asked.Version <= relayVersion {
 		return nil, nil, false
 	}
+
 	m.fake.note(request)
 	var relayed kmsg.Response
 	var err error
-	m.fake.Cluster.SleepControl(func() { // the cluster answers the relayed request meanwhile
+	m.fake.Cluster.SleepControl(func() { // lets the cluster serve the relayed request
 		ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 		defer cancel()
 		own := *asked
 		relayed, err = m.relay.Request(ctx, &own)
 	})
+
 	original, ok := relayed.(*kmsg.MetadataResponse)
 	if err != nil || !ok {
 		return nil, err, true
 	}
+
 	response, _ := asked.ResponseKind().(*kmsg.MetadataResponse)
 	version := response.Version
 	*response = *original
 	response.Version = version
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	for t, topic := range response.Topics {
 		for p, partition := range topic.Partitions {
 			if topic.Topic == nil {
 				continue
 			}
+
 			placed := m.placed[fakePartition{*topic.Topic, partition.Partition}]
 			if placed == nil {
 				continue
 			}
+
 			partition.Replicas, partition.Leader = placed.replicas, -1
 			partition.ISR = except(placed.replicas, placed.adding)
 			if len(partition.ISR) > 0 {
@@ -193,6 +197,7 @@ func (m *FakeMoves) metadata(request kmsg.Request) (kmsg.Response, error, bool) 
 			}
 			response.Topics[t].Partitions[p] = partition
 		}
+
 		if m.behind > 0 {
 			m.behind--
 			last := int32(len(topic.Partitions) - 1)
@@ -200,21 +205,24 @@ func (m *FakeMoves) metadata(request kmsg.Request) (kmsg.Response, error, bool) 
 				func(p kmsg.MetadataResponseTopicPartition) bool { return p.Partition == last })
 		}
 	}
+
 	return response, nil, true
 }
 
-// alter starts moves.
+// alter starts reassignments.
 func (m *FakeMoves) alter(request kmsg.Request) (kmsg.Response, error, bool) {
 	m.fake.Cluster.KeepControl()
 	alter, ok := request.(*kmsg.AlterPartitionAssignmentsRequest)
 	if !ok {
 		return nil, nil, false
 	}
+
 	m.fake.note(request)
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	response, _ := alter.ResponseKind().(*kmsg.AlterPartitionAssignmentsResponse)
-	begun := false // a request without partitions only asks whether the client may move
+	begun := false // an empty request only checks the permission
 	for _, topic := range alter.Topics {
 		answer := kmsg.NewAlterPartitionAssignmentsResponseTopic()
 		answer.Topic = topic.Topic
@@ -227,22 +235,26 @@ func (m *FakeMoves) alter(request kmsg.Request) (kmsg.Response, error, bool) {
 		}
 		response.Topics = append(response.Topics, answer)
 	}
+
 	if begun && m.onMove != nil {
 		m.onMove()
 	}
+
 	return response, nil, true
 }
 
-// list shows what moves, and ends what has been shown often enough.
+// list returns the running reassignments, and finishes those that have been listed often enough.
 func (m *FakeMoves) list(request kmsg.Request) (kmsg.Response, error, bool) {
 	m.fake.Cluster.KeepControl()
 	list, ok := request.(*kmsg.ListPartitionReassignmentsRequest)
 	if !ok {
 		return nil, nil, false
 	}
+
 	m.fake.note(request)
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	response, _ := list.ResponseKind().(*kmsg.ListPartitionReassignmentsResponse)
 	for at, placed := range m.placed {
 		if !placed.moving || !lists(list, at) {
@@ -252,6 +264,7 @@ func (m *FakeMoves) list(request kmsg.Request) (kmsg.Response, error, bool) {
 			placed.end(placed.removing)
 			continue
 		}
+
 		placed.left--
 		part := kmsg.NewListPartitionReassignmentsResponseTopicPartition()
 		part.Partition, part.Replicas = at.partition, slices.Clone(placed.replicas)
@@ -261,18 +274,21 @@ func (m *FakeMoves) list(request kmsg.Request) (kmsg.Response, error, bool) {
 		topic.Partitions = append(topic.Partitions, part)
 		response.Topics = append(response.Topics, topic)
 	}
+
 	return response, nil, true
 }
 
-// lists reports whether a request asks for a partition; one that names no topics asks for all.
+// lists reports whether a request includes a partition. A request without topics includes all.
 func lists(request *kmsg.ListPartitionReassignmentsRequest, at fakePartition) bool {
 	if request.Topics == nil {
 		return true
 	}
+
 	for _, topic := range request.Topics {
 		if topic.Topic == at.topic && slices.Contains(topic.Partitions, at.partition) {
 			return true
 		}
 	}
+
 	return false
 }

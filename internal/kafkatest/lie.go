@@ -9,9 +9,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Lie makes the cluster acknowledge what is written to a topic's settings, by its
-// creation and by changes, and keep nothing of it. Some services do so with what
-// they do not support.
+// Lie makes the cluster acknowledge and discard a topic's settings, on both creation and update. Some services treat
+// unsupported settings this way.
 func (f *Fake) Lie(topic string) (stop func()) {
 	var stopped atomic.Bool
 	forget := func(request kmsg.Request) (kmsg.Response, error, bool) {
@@ -19,6 +18,7 @@ func (f *Fake) Lie(topic string) (stop func()) {
 		if stopped.Load() || validateOnly(request) {
 			return nil, nil, false
 		}
+
 		switch r := request.(type) {
 		case *kmsg.IncrementalAlterConfigsRequest:
 			for i := range r.Resources {
@@ -35,6 +35,7 @@ func (f *Fake) Lie(topic string) (stop func()) {
 		}
 		return nil, nil, false
 	}
+
 	f.Cluster.ControlKey(int16(kmsg.IncrementalAlterConfigs), forget)
 	f.Cluster.ControlKey(int16(kmsg.CreateTopics), forget)
 	return func() { stopped.Store(true) }

@@ -5,5 +5,5 @@
 
 package kafkatest
 
-// lockFile takes no lock: there is no flock, and two processes may do the same work twice.
+// lockFile does nothing on systems without flock, so two processes may duplicate work.
 func lockFile(string) (unlock func(), err error) { return func() {}, nil }

@@ -25,33 +25,32 @@ import (
 
 // RealOptions describe a real cluster.
 type RealOptions struct {
-	// Version is the release of Apache Kafka, such as "4.1.1"; "" is the first of [RealVersions].
+	// Version is a release of Apache Kafka, such as "4.1.1". The default is the first of [RealVersions].
 	Version string
 	// ZooKeeper runs the brokers in ZooKeeper mode, by default on [ZooKeeperVersion]. Such a cluster supports neither
 	// Policy nor Tiered, and Security adds only [ListenerSASL], with PLAIN and SCRAM.
 	ZooKeeper bool
-	// Nodes is the number of nodes, each broker and controller in one; 0 means 1.
+	// Nodes is the number of brokers, by default 1. In KRaft, each is also a controller.
 	Nodes int
-	// Policy is the platform whose reserved-storage rule the cluster enforces: "event_streams" (each partition counts
-	// once, 90 %), "kafka" (each replica counts, 85 %) or "". Nothing is enforced before [Real.SetCapacity].
-	// "min_insync" is a rule that the provider does not know: min.insync.replicas must be 2.
+	// Policy selects the reserved storage rule to enforce after [Real.SetCapacity]: "event_streams" (each partition
+	// counts once, 90 %), "kafka" (each replica counts, 85 %) or none. "min_insync" requires min.insync.replicas to be
+	// 2, a rule that the provider does not know.
 	Policy string
 	// EventStreamsDefaults gives topics the defaults of an Event Streams instance.
 	EventStreamsDefaults bool
-	// Tiered gives the cluster tiered storage, with a folder as its remote tier, and copies and deletes within seconds.
+	// Tiered enables tiered storage in a local directory. Segments are copied and deleted within seconds.
 	Tiered bool
-	// Racks are the nodes' racks, the first node's first.
+	// Racks are the racks of the nodes, in order.
 	Racks []string
-	// Security adds listeners with TLS and logins, an authorizer, and users. See [Real.Security].
+	// Security adds TLS and SASL listeners, an authorizer and users. See [Real.Security].
 	Security bool
-	// Config are further broker properties, for all nodes; they win over everything else.
+	// Config contains broker properties for all nodes. They take precedence over all other options.
 	Config map[string]string
 }
 
 const realKafkaVersion = "4.4.0"
 
-// RealVersions are the releases on which tests of differences between releases run, the newest first. Each one costs a
-// download of 40 MB.
+// RealVersions returns the KRaft releases for version-dependent tests, newest first. Each is a 40 MB download.
 func RealVersions() []string { return []string{realKafkaVersion, "4.1.1", "3.9.2"} }
 
 func (o RealOptions) version() string {
@@ -76,7 +75,7 @@ type Real struct {
 	opts     RealOptions
 	dir      string
 	brokers  []string
-	control  string // where the policy answers
+	control  string // URL of the control server
 	process  *realProcess
 	security *RealSecurity
 
@@ -84,7 +83,7 @@ type Real struct {
 	configMarkers int        // how often awaitConfigs has run
 }
 
-// RequireReal skips the test where Java or Maven is missing, and fails it where CI=true.
+// RequireReal skips the test if Java or Maven is missing, or fails it if CI=true.
 func RequireReal(tb testing.TB) {
 	tb.Helper()
 	for _, program := range []string{"java", "javac", "mvn"} {
@@ -116,11 +115,11 @@ func StartReal(tb testing.TB, opts RealOptions) *Real {
 	return r
 }
 
-// NewReal starts a cluster and waits until all nodes serve; the caller closes it.
+// NewReal starts a cluster and waits until all nodes are ready. The caller must close it.
 func NewReal(opts RealOptions) (*Real, error) {
 	r, err := startReal(opts)
 	if err != nil && strings.Contains(err.Error(), "Address already in use") {
-		return startReal(opts) // another process has taken a port between the choice and the use
+		return startReal(opts) // another process took one of the chosen ports
 	}
 	return r, err
 }
@@ -130,6 +129,7 @@ func startReal(opts RealOptions) (_ *Real, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	r := &Real{opts: opts}
 	if r.dir, err = os.MkdirTemp("", "kafkatest-"); err != nil {
 		return nil, err
@@ -139,22 +139,27 @@ func startReal(opts RealOptions) (_ *Real, err error) {
 			_ = r.Close()
 		}
 	}()
+
 	files, err := r.configure()
 	if err != nil {
 		return nil, err
 	}
+
 	if r.process, err = startRealProcess(javaArguments(classPath, opts, clusterID(), files), r.dir); err != nil {
 		return nil, err
 	}
+
 	port, err := r.process.awaitReady()
 	if err != nil {
 		return nil, err
 	}
+
 	r.control = "http://127.0.0.1:" + port
 	if opts.Tiered || opts.Config["remote.log.storage.system.enable"] == "true" {
-		// Before that, a broker neither tiers nor stops.
+		// Until then, a broker can neither copy segments nor shut down.
 		_, err = r.process.await("Initialized topic-based RLMM (resources) successfully", opts.nodes())
 	}
+
 	return r, err
 }
 
@@ -175,14 +180,14 @@ func (r *Real) logWhenFailed(tb testing.TB) {
 	}
 }
 
-// shared are the clusters that the tests of this process share, by their options.
+// shared holds the clusters that the tests of this process share, keyed by their options.
 var shared struct {
 	sync.Mutex
 	starts map[string]func() (*Real, error)
 }
 
-// SharedReal returns a cluster with these options that all tests of the process share, as the last test left it: see
-// [Real.Reset]. The package's TestMain has to stop it: see [M].
+// SharedReal returns the process-wide cluster for these options, in the state that the last test left (see
+// [Real.Reset]). The package's TestMain must stop it with [M].
 func SharedReal(tb testing.TB, opts RealOptions) *Real {
 	tb.Helper()
 	RequireReal(tb)
@@ -191,11 +196,13 @@ func SharedReal(tb testing.TB, opts RealOptions) *Real {
 	if shared.starts == nil {
 		shared.starts = map[string]func() (*Real, error){}
 	}
+
 	start := shared.starts[key]
 	if start == nil {
 		start = sync.OnceValues(func() (*Real, error) { return NewReal(opts) })
 		shared.starts[key] = start
 	}
+
 	shared.Unlock()
 	r, err := start()
 	if err != nil {
@@ -207,7 +214,7 @@ func SharedReal(tb testing.TB, opts RealOptions) *Real {
 	return r
 }
 
-// M runs the tests of a package and stops the shared clusters after them, also below goleak.VerifyTestMain.
+// M runs a package's tests and then stops the shared clusters. It also works with goleak.VerifyTestMain.
 type M struct {
 	*testing.M
 }
@@ -221,10 +228,11 @@ func (m M) Run() int {
 			}
 		}
 	}()
+
 	return m.M.Run()
 }
 
-// Main is the whole TestMain of a package that shares clusters: os.Exit(kafkatest.Main(m)).
+// Main implements TestMain for a package that shares clusters: os.Exit(kafkatest.Main(m)).
 func Main(m *testing.M) int { return M{M: m}.Run() }
 
 // Bootstrap returns the brokers' addresses, separated by commas.
@@ -236,8 +244,7 @@ func (r *Real) Admin(tb testing.TB) *kadm.Client {
 	return kadm.NewClient(newClient(tb, r.brokers))
 }
 
-// newClient keeps metadata for 10 ms only: with the default of some seconds, a test reads what it has just changed in
-// its old form.
+// newClient caches metadata for only 10 ms. With the default of several seconds, tests would read stale data.
 func newClient(tb testing.TB, servers []string, options ...kgo.Opt) *kgo.Client {
 	tb.Helper()
 	options = append(options, kgo.SeedBrokers(servers...), kgo.MetadataMinAge(10*time.Millisecond))
@@ -256,6 +263,7 @@ func (r *Real) configure() (files []string, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	for n := range nodes {
 		broker := fmt.Sprintf("127.0.0.1:%d", ports[n])
 		properties := sharedProperties(r.opts)
@@ -267,6 +275,7 @@ func (r *Real) configure() (files []string, err error) {
 		} else {
 			addKRaftProperties(properties, n, ports[nodes:2*nodes])
 		}
+
 		properties["log.dirs"] = filepath.Join(r.dir, fmt.Sprintf("data-%d", n+1))
 		if n < len(r.opts.Racks) {
 			properties["broker.rack"] = r.opts.Racks[n]
@@ -281,6 +290,7 @@ func (r *Real) configure() (files []string, err error) {
 				return nil, err
 			}
 		}
+
 		maps.Copy(properties, r.opts.Config)
 		file := filepath.Join(r.dir, fmt.Sprintf("node-%d.properties", n+1))
 		if err := os.WriteFile(file, propertyText(properties), 0o600); err != nil {
@@ -288,6 +298,7 @@ func (r *Real) configure() (files []string, err error) {
 		}
 		files, r.brokers = append(files, file), append(r.brokers, broker)
 	}
+
 	return files, nil
 }
 
@@ -307,7 +318,7 @@ func addKRaftProperties(properties map[string]string, index int, controllerPorts
 	properties["controller.quorum.append.linger.ms"] = "2" // every write waits this long to be batched
 }
 
-// sharedProperties keep a cluster light. Unless the options ask for it, nothing here changes what a topic inherits.
+// sharedProperties minimize resource usage. They change no topic defaults unless the options ask for it.
 func sharedProperties(opts RealOptions) map[string]string {
 	properties := map[string]string{
 		"inter.broker.listener.name":               "PLAINTEXT",
@@ -322,10 +333,11 @@ func sharedProperties(opts RealOptions) map[string]string {
 		"num.network.threads":                      "2",
 		"num.io.threads":                           "4",
 		"log.cleaner.dedupe.buffer.size":           "4194304", // the default of 128 MiB does not fit into our heap
-		"log.cleaner.backoff.ms":                   "500",     // what is compacted and deleted waits for the cleaner
-		"log.initial.task.delay.ms":                "500",     // the first deletion comes after 30 s otherwise
+		"log.cleaner.backoff.ms":                   "500",     // retention of compacted topics depends on the cleaner
+		"log.initial.task.delay.ms":                "500",     // by default, the first retention check runs after 30 s
 		"log.retention.check.interval.ms":          "1000",
 	}
+
 	if opts.EventStreamsDefaults {
 		maps.Copy(properties, map[string]string{
 			"log.retention.bytes":        strconv.Itoa(1 << 30),
@@ -336,16 +348,18 @@ func sharedProperties(opts RealOptions) map[string]string {
 			"min.insync.replicas":        strconv.Itoa(min(2, opts.nodes())),
 		})
 	}
+
 	if rule := map[string]string{
 		"event_streams": "ReservedStorage", "kafka": "ReservedStorage", "min_insync": "MinInsync",
 	}[opts.Policy]; rule != "" {
 		properties["create.topic.policy.class.name"] = "kafkastorage." + rule + "CreatePolicy"
 		properties["alter.config.policy.class.name"] = "kafkastorage." + rule + "AlterPolicy"
 	}
+
 	return properties
 }
 
-// propertyText writes Java's property format; the backslash is its only character that matters in a value.
+// propertyText encodes Java properties. Only backslashes need escaping in values.
 func propertyText(properties map[string]string) []byte {
 	var text []byte
 	for _, key := range slices.Sorted(maps.Keys(properties)) {
@@ -354,7 +368,7 @@ func propertyText(properties map[string]string) []byte {
 	return text
 }
 
-// freePorts asks the kernel for n different ports. None is given back before all are known.
+// freePorts returns n free ports. It keeps all listeners open until the end, so the ports are distinct.
 func freePorts(n int) ([]int, error) {
 	ports := make([]int, n)
 	for i := range ports {
@@ -363,23 +377,27 @@ func freePorts(n int) ([]int, error) {
 			return nil, err
 		}
 		defer func() { _ = listener.Close() }()
+
 		_, port, _ := net.SplitHostPort(listener.Addr().String())
 		if ports[i], err = strconv.Atoi(port); err != nil {
 			return nil, err
 		}
 	}
+
 	return ports, nil
 }
 
-// realPoll asks until the answer is yes, with growing pauses, and gives up after patience.
+// realPoll polls with exponential backoff until the condition is met or the timeout expires.
 func realPoll(patience time.Duration, ask func() (bool, error)) error {
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
+
 	for pause := 2 * time.Millisecond; ; pause = min(2*pause, 100*time.Millisecond) {
 		met, err := ask()
 		if err != nil || met {
 			return err
 		}
+
 		select {
 		case <-ctx.Done():
 			return fmt.Errorf("gave up after %v", patience)

@@ -20,7 +20,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// RealClient sends plain requests. It shares no code with the provider, so that a test compares the two.
+// RealClient sends plain requests. It shares no code with the provider, so tests can use it as a reference.
 type RealClient struct {
 	admin *kadm.Client
 	kafka *kgo.Client
@@ -33,7 +33,7 @@ func (r *Real) Client(tb testing.TB) *RealClient {
 	return &RealClient{admin: kadm.NewClient(client), kafka: client}
 }
 
-// RealTopic is a topic to create. Counts of 0 are left to the cluster.
+// RealTopic is a topic to create. A count of 0 selects the cluster's default.
 type RealTopic struct {
 	Name              string
 	Partitions        int64
@@ -41,13 +41,13 @@ type RealTopic struct {
 	Settings          map[string]string
 }
 
-// RealChange is a change of a topic's own settings.
+// RealChange is a change of a topic's overrides.
 type RealChange struct {
 	Set    map[string]string
 	Remove []string
 }
 
-// RealSetting is the value of a setting; Override means that the topic itself sets it.
+// RealSetting is the value of a setting, and whether it is a topic-level override.
 type RealSetting struct {
 	Value    string
 	Override bool
@@ -58,7 +58,7 @@ func (c *RealClient) Create(ctx context.Context, topic RealTopic) error {
 	return c.create(ctx, topic, false)
 }
 
-// ProbeCreate asks what Create would be answered, and changes nothing.
+// ProbeCreate is the validate-only form of Create.
 func (c *RealClient) ProbeCreate(ctx context.Context, topic RealTopic) error {
 	return c.create(ctx, topic, true)
 }
@@ -68,42 +68,50 @@ func (c *RealClient) create(ctx context.Context, topic RealTopic, probe bool) er
 	for key, value := range topic.Settings {
 		settings[key] = &value
 	}
+
 	send := c.admin.CreateTopics
 	if probe {
 		send = c.admin.ValidateCreateTopics
 	}
+
 	partitions, replicas := int32(cmp.Or(topic.Partitions, -1)), int16(cmp.Or(topic.ReplicationFactor, -1))
 	answers, err := send(ctx, partitions, replicas, settings, topic.Name)
 	if err != nil {
 		return err
 	}
+
 	if answer := answers[topic.Name]; answer.Err != nil {
 		return fmt.Errorf("%s: %w: %s", topic.Name, answer.Err, answer.ErrMessage)
 	}
+
 	return nil
 }
 
-// Invalid reports whether an error is about settings that the cluster does not take.
+// Invalid reports whether the cluster rejected settings as invalid.
 func Invalid(err error) bool {
 	return errors.Is(err, kerr.InvalidConfig) || errors.Is(err, kerr.InvalidRequest)
 }
 
-// Alter changes a topic's own settings.
+// Alter changes a topic's overrides.
 func (c *RealClient) Alter(ctx context.Context, topic string, change RealChange) error {
 	var changes []kadm.AlterConfig
 	for key, value := range change.Set {
 		changes = append(changes, kadm.AlterConfig{Op: kadm.SetConfig, Name: key, Value: &value})
 	}
+
 	for _, key := range change.Remove {
 		changes = append(changes, kadm.AlterConfig{Op: kadm.DeleteConfig, Name: key})
 	}
+
 	answers, err := c.admin.AlterTopicConfigs(ctx, changes, topic)
 	if err != nil {
 		return err
 	}
+
 	if answer := answers[0]; answer.Err != nil {
 		return fmt.Errorf("%s: %w: %s", topic, answer.Err, answer.ErrMessage)
 	}
+
 	return nil
 }
 
@@ -113,7 +121,7 @@ func (c *RealClient) Delete(ctx context.Context, topic string) error {
 	return err
 }
 
-// Settings returns a topic's settings; nil where there is no such topic.
+// Settings returns a topic's settings, or nil if it does not exist.
 func (c *RealClient) Settings(ctx context.Context, topic string) (map[string]RealSetting, error) {
 	answers, err := c.admin.DescribeTopicConfigs(ctx, topic)
 	if err != nil {
@@ -122,30 +130,34 @@ func (c *RealClient) Settings(ctx context.Context, topic string) (map[string]Rea
 	if errors.Is(answers[0].Err, kerr.UnknownTopicOrPartition) {
 		return nil, nil
 	}
+
 	settings := map[string]RealSetting{}
 	for _, config := range answers[0].Configs {
 		override := config.Source == kmsg.ConfigSourceDynamicTopicConfig
 		settings[config.Key] = RealSetting{Value: config.MaybeValue(), Override: override}
 	}
+
 	return settings, answers[0].Err
 }
 
-// Overrides returns the settings that the topic itself sets; nil where there is no such topic.
+// Overrides returns a topic's overrides, or nil if it does not exist.
 func (c *RealClient) Overrides(ctx context.Context, topic string) (map[string]string, error) {
 	settings, err := c.Settings(ctx, topic)
 	if err != nil || settings == nil {
 		return nil, err
 	}
+
 	overrides := map[string]string{}
 	for key, setting := range settings {
 		if setting.Override {
 			overrides[key] = setting.Value
 		}
 	}
+
 	return overrides, nil
 }
 
-// Describe returns a topic's number of partitions and its id; no partitions where there is no such topic.
+// Describe returns a topic's partition count and ID, or 0 if it does not exist.
 func (c *RealClient) Describe(ctx context.Context, topic string) (partitions int, id string, err error) {
 	topics, err := c.admin.ListTopics(ctx, topic)
 	if err != nil || errors.Is(topics[topic].Err, kerr.UnknownTopicOrPartition) {
@@ -154,42 +166,47 @@ func (c *RealClient) Describe(ctx context.Context, topic string) (partitions int
 	return len(topics[topic].Partitions), topics[topic].ID.String(), topics[topic].Err
 }
 
-// RealPartition is where a partition is: brokers by id, the preferred leader first.
+// RealPartition lists a partition's replicas by broker ID, the preferred leader first.
 type RealPartition struct {
 	Replicas, InSync []int32
 	Leader           int32
 }
 
-// Replicas returns where a topic's partitions are, in order.
+// Replicas returns a topic's assignment, sorted by partition.
 func (c *RealClient) Replicas(ctx context.Context, topic string) ([]RealPartition, error) {
 	topics, err := c.admin.ListTopics(ctx, topic)
 	if err != nil {
 		return nil, err
 	}
+
 	var partitions []RealPartition
 	for _, p := range topics[topic].Partitions.Sorted() {
 		partitions = append(partitions, RealPartition{Replicas: p.Replicas, InSync: p.ISR, Leader: p.Leader})
 	}
+
 	return partitions, topics[topic].Err
 }
 
-// BeginMove starts to move the first partition of a topic to a broker, too slowly to end.
+// BeginMove starts to reassign a topic's first partition to a broker, throttled so that it never finishes.
 func (c *RealClient) BeginMove(ctx context.Context, topic string, to int32) error {
 	if err := c.throttle(ctx, kadm.SetConfig); err != nil {
 		return err
 	}
+
 	all := map[string]string{
 		"leader.replication.throttled.replicas":   "*",
 		"follower.replication.throttled.replicas": "*",
 	}
+
 	if err := c.Alter(ctx, topic, RealChange{Set: all}); err != nil {
 		return err
 	}
+
 	_, err := c.admin.AlterPartitionAssignments(ctx, kadm.AlterPartitionAssignmentsReq{topic: {0: {to}}})
 	return err
 }
 
-// CancelMove ends what BeginMove has begun.
+// CancelMove cancels the reassignment that BeginMove started.
 func (c *RealClient) CancelMove(ctx context.Context, topic string) error {
 	cancel := kadm.AlterPartitionAssignmentsReq{topic: {0: nil}}
 	if _, err := c.admin.AlterPartitionAssignments(ctx, cancel); err != nil {
@@ -198,7 +215,7 @@ func (c *RealClient) CancelMove(ctx context.Context, topic string) error {
 	return c.throttle(ctx, kadm.DeleteConfig)
 }
 
-// throttle sets or removes a limit of one byte a second for replicas that are throttled.
+// throttle sets or removes a replication throttle of one byte per second.
 func (c *RealClient) throttle(ctx context.Context, how kadm.IncrementalOp) error {
 	rate := "1"
 	_, err := c.admin.AlterBrokerConfigs(ctx, []kadm.AlterConfig{
@@ -208,7 +225,7 @@ func (c *RealClient) throttle(ctx context.Context, how kadm.IncrementalOp) error
 	return err
 }
 
-// Produce writes records to a topic, one after the other.
+// Produce writes records to a topic sequentially.
 func (c *RealClient) Produce(ctx context.Context, topic string, records ...string) error {
 	for _, record := range records {
 		if err := c.kafka.ProduceSync(ctx, &kgo.Record{Topic: topic, Value: []byte(record)}).FirstErr(); err != nil {
@@ -218,8 +235,8 @@ func (c *RealClient) Produce(ctx context.Context, topic string, records ...strin
 	return nil
 }
 
-// WriteAged writes records of these ages to a topic's first partition, as a producer would have done then. Each has a
-// key of its own, and a batch, because a segment ends between batches.
+// WriteAged writes backdated records to a topic's first partition. Each record has its own key, and its own batch
+// because segments roll only between batches.
 func WriteAged(ctx context.Context, servers, topic string, size int, ages []time.Duration) error {
 	client, err := kgo.NewClient(
 		kgo.SeedBrokers(strings.Split(servers, ",")...), kgo.RecordPartitioner(kgo.ManualPartitioner()),
@@ -229,6 +246,7 @@ func WriteAged(ctx context.Context, servers, topic string, size int, ages []time
 		return err
 	}
 	defer client.Close()
+
 	records := make([]*kgo.Record, len(ages))
 	for i, age := range ages {
 		records[i] = &kgo.Record{
@@ -236,10 +254,11 @@ func WriteAged(ctx context.Context, servers, topic string, size int, ages []time
 			Timestamp: time.Now().Add(-age),
 		}
 	}
+
 	return client.ProduceSync(ctx, records...).FirstErr()
 }
 
-// Every lists the ages of records that are a step of time apart, the last one new.
+// Every returns evenly spaced record ages that end with 0.
 func Every(step time.Duration, records int) []time.Duration {
 	ages := make([]time.Duration, records)
 	for i := range ages {
@@ -257,6 +276,7 @@ func (r *Real) AdvanceOffsets(tb testing.TB, topic string, partition int32, coun
 	for i := range records {
 		records[i] = &kgo.Record{Topic: topic, Partition: partition}
 	}
+
 	if err := client.ProduceSync(tb.Context(), records...).FirstErr(); err != nil {
 		tb.Fatal(err)
 	}
@@ -277,10 +297,11 @@ func (r *Real) Fill(ctx context.Context, topic string, partitions, bytes int) er
 			return err
 		}
 	}
+
 	return nil
 }
 
-// produce writes records of that many bytes, uncompressed, each in a batch of its own.
+// produce writes uncompressed records of the given size, one per batch.
 func (r *Real) produce(ctx context.Context, topic string, partition int32, records, size int) error {
 	client, err := kgo.NewClient(kgo.SeedBrokers(r.brokers...), kgo.RecordPartitioner(kgo.ManualPartitioner()),
 		kgo.ProducerBatchCompression(kgo.NoCompression()), kgo.ProducerBatchMaxBytes(int32(max(1<<20, size+1<<10))))
@@ -288,12 +309,14 @@ func (r *Real) produce(ctx context.Context, topic string, partition int32, recor
 		return err
 	}
 	defer client.Close()
+
 	for range records {
 		record := &kgo.Record{Topic: topic, Partition: partition, Value: make([]byte, size)}
 		if err := client.ProduceSync(ctx, record).FirstErr(); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -305,6 +328,7 @@ func (r *Real) Consume(ctx context.Context, topic string, n int) ([]string, erro
 		return nil, err
 	}
 	defer client.Close()
+
 	var records []string
 	for len(records) < n {
 		fetches := client.PollFetches(ctx)
@@ -313,10 +337,11 @@ func (r *Real) Consume(ctx context.Context, topic string, n int) ([]string, erro
 		}
 		fetches.EachRecord(func(record *kgo.Record) { records = append(records, string(record.Value)) })
 	}
+
 	return records, nil
 }
 
-// ConsumeAll reads all records that a topic has now, from whichever tier.
+// ConsumeAll reads all of a topic's records, local or remote, and returns their number.
 func (r *Real) ConsumeAll(tb testing.TB, topic string) int {
 	tb.Helper()
 	records, err := r.consumeAll(tb.Context(), topic)
@@ -329,25 +354,29 @@ func (r *Real) ConsumeAll(tb testing.TB, topic string) int {
 func (r *Real) consumeAll(ctx context.Context, topic string) ([]string, error) {
 	ctx, cancel := context.WithTimeout(ctx, realTierPatience)
 	defer cancel()
+
 	client, err := kgo.NewClient(kgo.SeedBrokers(r.brokers...))
 	if err != nil {
 		return nil, err
 	}
 	defer client.Close()
+
 	starts, err := kadm.NewClient(client).ListStartOffsets(ctx, topic)
 	if err != nil {
 		return nil, err
 	}
+
 	ends, err := kadm.NewClient(client).ListEndOffsets(ctx, topic)
 	n := 0
 	ends.Each(func(end kadm.ListedOffset) { n += int(end.Offset - starts[topic][end.Partition].Offset) })
 	if err != nil {
 		return nil, err
 	}
+
 	return r.Consume(ctx, topic, n)
 }
 
-// Traffic is a producer at work.
+// Traffic is a background producer.
 type Traffic struct {
 	real   *Real
 	topic  string
@@ -357,7 +386,7 @@ type Traffic struct {
 	failed error
 }
 
-// StartTraffic begins to write numbered records, each acknowledged by all replicas in sync before the next.
+// StartTraffic starts writing numbered records, one at a time with acks=all.
 func (r *Real) StartTraffic(tb testing.TB, topic string) *Traffic {
 	tb.Helper()
 	producer := newClient(tb, r.brokers, kgo.RecordPartitioner(kgo.RoundRobinPartitioner()))
@@ -365,6 +394,7 @@ func (r *Real) StartTraffic(tb testing.TB, topic string) *Traffic {
 	t := &Traffic{real: r, topic: topic, stop: stop, done: make(chan struct{})}
 	go func() {
 		defer close(t.done)
+
 		for ctx.Err() == nil && t.failed == nil {
 			value := fmt.Sprint("record ", len(t.sent))
 			record := &kgo.Record{Topic: topic, Value: []byte(value)}
@@ -376,17 +406,19 @@ func (r *Real) StartTraffic(tb testing.TB, topic string) *Traffic {
 	return t
 }
 
-// Stop ends the producer and returns how many records were acknowledged, and which of them the topic has lost.
+// Stop stops the producer and returns the number of acknowledged records, and those that the topic has lost.
 func (t *Traffic) Stop() (acknowledged int, lost []string, err error) {
 	t.stop()
 	<-t.done
 	if t.failed != nil {
 		return len(t.sent), nil, t.failed
 	}
+
 	records, err := t.real.consumeAll(context.Background(), t.topic)
 	read := map[string]bool{}
 	for _, record := range records {
 		read[record] = true
 	}
+
 	return len(t.sent), slices.DeleteFunc(slices.Clone(t.sent), func(value string) bool { return read[value] }), err
 }

@@ -60,6 +60,7 @@ func installKafka(opts RealOptions) (string, error) {
 	classPath := []string{
 		filepath.Join(home, "java", "common"), filepath.Join(home, "classes"), filepath.Join(home, "lib", "*"),
 	}
+
 	return strings.Join(classPath, string(os.PathListSeparator)), nil
 }
 
@@ -90,6 +91,7 @@ func build(home string, opts RealOptions) error {
 	if opts.version() == realKafkaVersion {
 		classifier = "test-fixtures"
 	}
+
 	err = runTool(dir, "mvn", "-q", "-B", "-f", "java/"+opts.mode()+"/pom.xml", "dependency:copy-dependencies",
 		"-DoutputDirectory="+filepath.Join(dir, "lib"), "-Dkafka.version="+opts.version(),
 		"-Dtier.classifier="+classifier)
@@ -102,6 +104,7 @@ func build(home string, opts RealOptions) error {
 		sources, _ := fs.Glob(javaFiles, "java/"+folder+"/*.java")
 		arguments = append(arguments, sources...)
 	}
+
 	if err := runTool(dir, "javac", arguments...); err != nil {
 		return err
 	}
@@ -112,23 +115,26 @@ func build(home string, opts RealOptions) error {
 func runTool(dir, program string, arguments ...string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), installPatience)
 	defer cancel()
+
 	command := exec.CommandContext(ctx, program, arguments...)
 	command.Dir = dir
 	if output, err := command.CombinedOutput(); err != nil {
 		return fmt.Errorf("%s: %w\n%s", program, err, output[max(0, len(output)-4000):])
 	}
+
 	return nil
 }
 
-// javaArguments run nodes with these property files. A test's cluster lives for seconds: it never earns back the second
-// compiler or a concurrent collector.
+// javaArguments returns the JVM arguments for nodes with these property files. A test cluster is too short-lived to
+// benefit from the optimizing compiler or a concurrent garbage collector.
 func javaArguments(classPath string, opts RealOptions, cluster string, files []string) []string {
 	arguments := []string{
 		"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx384m",
-		// Kafka reads no key set that is not named here too.
+		// Kafka only reads key sets from this allowlist.
 		"-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=file://" + filepath.Join(filepath.Dir(files[0]), "keys.json"),
 		"-cp", classPath, "kafkastorage.Main",
 	}
+
 	if opts.ZooKeeper {
 		return append(arguments, files...)
 	}
@@ -141,11 +147,11 @@ func javaArguments(classPath string, opts RealOptions, cluster string, files []s
 	return slices.Concat(arguments, []string{cluster, policy}, files)
 }
 
-// clusterID returns a new id in Kafka's form: 16 bytes as base64 for URLs.
+// clusterID returns a random ID in Kafka's format: 16 bytes in URL-safe base64.
 func clusterID() string {
 	id := make([]byte, 16)
 	_, _ = rand.Read(id) // never fails
-	id[0] &= 0x3f        // begins with a letter, and not as an option of the command that formats the storage
+	id[0] &= 0x3f        // start with a letter, because the storage tool would take a dash for an option
 	return base64.RawURLEncoding.EncodeToString(id)
 }
 
@@ -161,30 +167,35 @@ func startRealProcess(arguments []string, dir string) (*realProcess, error) {
 	p := &realProcess{
 		command: exec.Command("java", arguments...), log: filepath.Join(dir, "log"), done: make(chan struct{}),
 	}
+
 	log, err := os.Create(p.log)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = log.Close() }()
+
 	p.command.Dir, p.command.Stdout, p.command.Stderr = dir, log, log
-	// The kernel closes our end of this pipe however we end, and the broker ends with it.
+	// The broker exits when this pipe closes, which happens even if the test process is killed.
 	if p.input, err = p.command.StdinPipe(); err != nil {
 		return nil, err
 	}
+
 	if err := p.command.Start(); err != nil {
 		return nil, err
 	}
+
 	go func() {
 		defer close(p.done)
 		_ = p.command.Wait()
 	}()
+
 	return p, nil
 }
 
-// awaitReady waits until all nodes serve and returns the port of the control server.
+// awaitReady waits until all nodes are ready and returns the port of the control server.
 func (p *realProcess) awaitReady() (port string, err error) { return p.await(`READY (\d+)\n`, 1) }
 
-// await waits until the log has a pattern n times, and returns its group.
+// await waits until a pattern occurs n times in the log, and returns its first capture group.
 func (p *realProcess) await(pattern string, n int) (group string, err error) {
 	expression := regexp.MustCompile(pattern)
 	err = realPoll(realStartPatience, func() (bool, error) {
@@ -193,6 +204,7 @@ func (p *realProcess) await(pattern string, n int) (group string, err error) {
 			group = string(found[0][1])
 			return true, nil
 		}
+
 		select {
 		case <-p.done:
 			return false, errors.New("the broker has ended")
@@ -203,10 +215,11 @@ func (p *realProcess) await(pattern string, n int) (group string, err error) {
 	if err != nil {
 		err = fmt.Errorf("waiting for %q: %w; end of the log:\n%s", pattern, err, p.tail())
 	}
+
 	return group, err
 }
 
-// stop closes the broker's input, which makes it stop in order, and kills it when that takes too long.
+// stop closes the process's input to shut it down, and kills it after a timeout.
 func (p *realProcess) stop() error {
 	_ = p.input.Close()
 	select {

@@ -21,26 +21,26 @@ import (
 
 const realRequestPatience = 30 * time.Second
 
-// PolicyTopic is what the cluster's policy reserves for one topic; Bytes is nil where Unbounded.
+// PolicyTopic is the policy's reservation for one topic. Bytes is nil if it is Unbounded.
 type PolicyTopic struct {
 	Bytes     *big.Int
 	Unbounded bool
 }
 
-// PolicyView is the reserved storage as the cluster's policy counts it: a second opinion, in Java, on the numbers of
-// the provider. Total leaves out unbounded topics; Topics has all but those whose names start with two underscores.
+// PolicyView is the reserved storage according to the Java policy, an independent check of the provider's numbers.
+// Total excludes unbounded topics. Topics excludes names that start with two underscores.
 type PolicyView struct {
 	Total  *big.Int
 	Topics map[string]PolicyTopic
 }
 
-// SetCapacity sets the capacity that the policy enforces from now on; 0 enforces nothing.
+// SetCapacity sets the capacity that the policy enforces. 0 disables enforcement.
 func (r *Real) SetCapacity(tb testing.TB, bytes int64) {
 	tb.Helper()
 	r.ask(tb, "/capacity", strconv.FormatInt(bytes, 10))
 }
 
-// Settle waits until every broker has read all that the controller has written.
+// Settle waits until every broker has applied all earlier changes.
 func (r *Real) Settle(tb testing.TB) {
 	tb.Helper()
 	if r.opts.ZooKeeper {
@@ -51,33 +51,36 @@ func (r *Real) Settle(tb testing.TB) {
 	r.ask(tb, "/settled", "")
 }
 
-// JudgePartitions returns the policy's refusal of a topic with this many partitions, or "". Kafka itself asks no policy
+// JudgePartitions returns the policy's reason for rejecting a partition count, or "". Kafka itself consults no policy
 // when partitions are added.
 func (r *Real) JudgePartitions(tb testing.TB, topic string, partitions int64) (refusal string) {
 	tb.Helper()
 	return string(r.ask(tb, "/judge", fmt.Sprintf("%s %d", topic, partitions)))
 }
 
-// PolicyReserved returns what the policy counts now, all finished requests included; without a policy, what that of
-// event_streams would count.
+// PolicyReserved returns the policy's current view, including all completed requests. Without a policy, it applies the
+// event_streams rule.
 func (r *Real) PolicyReserved(tb testing.TB) PolicyView {
 	tb.Helper()
 	var answer struct {
 		Total  *big.Int
 		Topics map[string]string
 	}
+
 	if err := json.Unmarshal(r.ask(tb, "/reserved", ""), &answer); err != nil {
 		tb.Fatal(err)
 	}
+
 	view := PolicyView{Total: answer.Total, Topics: map[string]PolicyTopic{}}
 	for name, text := range answer.Topics {
 		bytes, bounded := new(big.Int).SetString(text, 10)
 		view.Topics[name] = PolicyTopic{Bytes: bytes, Unbounded: !bounded}
 	}
+
 	return view
 }
 
-// Reset makes a shared cluster as good as new: no topics, no capacity.
+// Reset deletes all topics of a shared cluster and clears its capacity.
 func (r *Real) Reset(tb testing.TB) {
 	tb.Helper()
 	if !r.opts.ZooKeeper {
@@ -98,6 +101,7 @@ func (r *Real) Reset(tb testing.TB) {
 				topics = append(topics, *topic.Topic)
 			}
 		}
+
 		if len(topics) == 0 {
 			return true, nil
 		}
@@ -109,25 +113,28 @@ func (r *Real) Reset(tb testing.TB) {
 	}
 }
 
-// ask sends a request to the control server (ControlServer.java), on a connection of its own, so that a test that looks
-// for leaked goroutines finds none.
+// ask sends a request to the control server (ControlServer.java). It closes the connection so that no goroutine leaks.
 func (r *Real) ask(tb testing.TB, path, body string) []byte {
 	tb.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), realRequestPatience)
 	defer cancel()
+
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, r.control+path, strings.NewReader(body))
 	if err != nil {
 		tb.Fatal(err)
 	}
+
 	request.Close = true
 	response, err := http.DefaultClient.Do(request)
 	if err != nil {
 		tb.Fatalf("kafkatest: %s: %v", path, err)
 	}
 	defer func() { _ = response.Body.Close() }()
+
 	answer, err := io.ReadAll(response.Body)
 	if err != nil || response.StatusCode != http.StatusOK {
 		tb.Fatalf("kafkatest: %s: %s %s %v", path, response.Status, answer, err)
 	}
+
 	return answer
 }

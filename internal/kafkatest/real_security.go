@@ -21,11 +21,11 @@ import (
 	"github.com/twmb/franz-go/pkg/sasl/scram"
 )
 
-// The listeners of a secure cluster. It has a plain one too, whose clients may do everything.
+// The listeners of a secure cluster. It also has a plaintext listener, whose clients are super users.
 const (
 	ListenerTLS     = "TLS"
-	ListenerMutual  = "MUTUAL"   // asks for a client certificate
-	ListenerExpired = "EXPIRED"  // has a certificate that has expired
+	ListenerMutual  = "MUTUAL"   // requires a client certificate
+	ListenerExpired = "EXPIRED"  // has an expired certificate
 	ListenerSASL    = "LOGIN"    // without TLS: PLAIN, both SCRAM, OAUTHBEARER
 	ListenerSASLTLS = "LOGINTLS" // the same with TLS
 	ListenerPrivate = "PRIVATE"  // TLS with PLAIN or SCRAM, advertised as [PrivateHost]
@@ -35,7 +35,7 @@ var securityListeners = []string{
 	ListenerTLS, ListenerMutual, ListenerExpired, ListenerSASL, ListenerSASLTLS, ListenerPrivate,
 }
 
-// The users of a secure cluster. Root may do everything, the others what a test grants them.
+// The users of a secure cluster. Root is a super user; the others have only the permissions that a test grants.
 const (
 	UserRoot   = "root"
 	UserWriter = "writer"
@@ -43,18 +43,18 @@ const (
 
 var users = []string{UserRoot, UserWriter}
 
-// Password is a user's password.
+// Password returns a user's password.
 func Password(user string) string { return "pass-of-" + user + "-\"=,x" }
 
-// RealSecurity is what a client needs to know of a secure cluster.
+// RealSecurity has the addresses and keys for connecting to a secure cluster.
 type RealSecurity struct {
-	Authority *Authority   // has signed the brokers' certificates, and may sign clients'
+	Authority *Authority   // issued the broker certificates, and can issue client certificates
 	Signer    *TokenSigner // signs tokens that the brokers accept
 
 	addresses map[string]string
 }
 
-// Address is where a listener is.
+// Address returns a listener's advertised address.
 func (s *RealSecurity) Address(listener string) string { return s.addresses[listener] }
 
 // Security describes a cluster that was started with RealOptions.Security.
@@ -83,10 +83,12 @@ func secure(opts RealOptions, properties map[string]string, ports []int, dir str
 	for i, listener := range securityListeners {
 		s.addListener(properties, listener, ports[i])
 	}
+
 	for _, listener := range []string{ListenerSASL, ListenerSASLTLS} {
 		enablePasswords(properties, listener)
 		enableOAuth(properties, listener)
 	}
+
 	enablePasswords(properties, ListenerPrivate)
 
 	return s, s.addKeys(properties, dir)
@@ -96,6 +98,7 @@ func (s *RealSecurity) addListener(properties map[string]string, listener string
 	protocols := map[string]string{
 		ListenerSASL: "SASL_PLAINTEXT", ListenerSASLTLS: "SASL_SSL", ListenerPrivate: "SASL_SSL",
 	}
+
 	s.addresses[listener] = fmt.Sprintf("127.0.0.1:%d", port)
 	if listener == ListenerPrivate {
 		s.addresses[listener] = fmt.Sprintf("%s:%d", PrivateHost, port)
@@ -112,10 +115,12 @@ func (s *RealSecurity) addKeys(properties map[string]string, dir string) error {
 	if err != nil {
 		return err
 	}
+
 	signer, err := newTokenSigner()
 	if err != nil {
 		return err
 	}
+
 	files := map[string]string{"ca.pem": authority.PEM, "keys.json": signer.keySet()}
 	for _, name := range []string{"server.pem", "expired.pem"} {
 		certificate, err := authority.Issue(CertificateOptions{
@@ -126,6 +131,7 @@ func (s *RealSecurity) addKeys(properties map[string]string, dir string) error {
 		}
 		files[name] = certificate.Key + certificate.PEM // the order in which Kafka reads them (KIP-651)
 	}
+
 	for name, content := range files {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
 			return err
@@ -177,13 +183,14 @@ func enableOAuth(properties map[string]string, listener string) {
 func (r *Real) AddScramUsers(tb testing.TB) {
 	tb.Helper()
 	admin := r.Admin(tb)
-	for _, mechanism := range []kadm.ScramMechanism{kadm.ScramSha256, kadm.ScramSha512} { // one of a user's at a time
+	for _, mechanism := range []kadm.ScramMechanism{kadm.ScramSha256, kadm.ScramSha512} { // a request may name a user once
 		var upserts []kadm.UpsertSCRAM
 		for _, user := range users {
 			upserts = append(upserts, kadm.UpsertSCRAM{
 				User: user, Mechanism: mechanism, Iterations: 4096, Password: Password(user),
 			})
 		}
+
 		answers, err := admin.AlterUserSCRAMs(tb.Context(), nil, upserts)
 		if err == nil {
 			err = answers.Error()
@@ -192,10 +199,11 @@ func (r *Real) AddScramUsers(tb testing.TB) {
 			tb.Fatalf("kafkatest: scram: %v", err)
 		}
 	}
+
 	r.Settle(tb)
 }
 
-// ClientAs returns a client that logs in with SCRAM-SHA-512 and is closed when the test ends.
+// ClientAs returns a client that authenticates with SCRAM-SHA-512 and is closed when the test ends.
 func (s *RealSecurity) ClientAs(tb testing.TB, user, password string) *RealClient {
 	tb.Helper()
 	login := scram.Auth{User: user, Pass: password}.AsSha512Mechanism()
@@ -203,25 +211,25 @@ func (s *RealSecurity) ClientAs(tb testing.TB, user, password string) *RealClien
 	return &RealClient{admin: kadm.NewClient(client), kafka: client}
 }
 
-// Accounts returns how many SCRAM credentials and how many client quotas there are.
+// Accounts returns the numbers of SCRAM credentials and client quotas.
 func (c *RealClient) Accounts(ctx context.Context) (credentials, quotas int, err error) {
 	users, err := c.admin.DescribeUserSCRAMs(ctx)
 	if err != nil {
 		return 0, 0, err
 	}
+
 	users.Each(func(user kadm.DescribedUserSCRAM) { credentials += len(user.CredInfos) })
 	all, err := c.admin.DescribeClientQuotas(ctx, false, nil)
 	return credentials, len(all), err
 }
 
-// Grant allows operations, named as kafka-acls.sh names them, on topics with a prefix, on all for "*", or on the
-// cluster for "".
+// Grant allows operations, named as in kafka-acls.sh, on a topic prefix, on all topics ("*"), or on the cluster ("").
 type Grant struct {
 	Operations  []string
 	TopicPrefix string
 }
 
-// ParseGrants reads the commands of kafka-acls.sh in a text, by user: a test grants what the documentation says.
+// ParseGrants extracts the grants of kafka-acls.sh commands, by user, so that tests can follow the documentation.
 func ParseGrants(text string) (map[string][]Grant, error) {
 	grants := map[string][]Grant{}
 	for line := range strings.SplitSeq(strings.ReplaceAll(text, "\\\n", " "), "\n") {
@@ -229,6 +237,7 @@ func ParseGrants(text string) (map[string][]Grant, error) {
 		if len(words) == 0 || words[0] != "kafka-acls.sh" {
 			continue
 		}
+
 		var user string
 		var grant Grant
 		for i, word := range words[:len(words)-1] {
@@ -241,16 +250,18 @@ func ParseGrants(text string) (map[string][]Grant, error) {
 				grant.TopicPrefix = strings.Trim(value, "'")
 			}
 		}
+
 		topics := grant.TopicPrefix == "*" || strings.Contains(line, "--resource-pattern-type prefixed")
 		if user == "" || grant.Operations == nil || topics == slices.Contains(words, "--cluster") {
 			return nil, fmt.Errorf("%q should allow a user operations on the cluster, or on topics", line)
 		}
 		grants[user] = append(grants[user], grant)
 	}
+
 	return grants, nil
 }
 
-// Without returns grants that lack one operation of one grant; others come in its place.
+// Without returns the grants with one operation of one grant removed, or replaced by others.
 func Without(grants []Grant, of Grant, operation string, instead ...string) []Grant {
 	var left []Grant
 	for _, grant := range grants {
@@ -262,10 +273,11 @@ func Without(grants []Grant, of Grant, operation string, instead ...string) []Gr
 			left = append(left, grant)
 		}
 	}
+
 	return left
 }
 
-// SetGrants replaces what a user may do.
+// SetGrants replaces a user's ACLs.
 func (r *Real) SetGrants(tb testing.TB, user string, grants ...Grant) {
 	tb.Helper()
 	admin := r.Admin(tb)
@@ -274,6 +286,7 @@ func (r *Real) SetGrants(tb testing.TB, user string, grants ...Grant) {
 	if _, err := admin.DeleteACLs(tb.Context(), old); err != nil {
 		tb.Fatalf("kafkatest: acls: %v", err)
 	}
+
 	for _, grant := range grants {
 		acl := kadm.NewACLs().Allow("User:" + user).AllowHosts("*")
 		var operations []kadm.ACLOperation
@@ -284,6 +297,7 @@ func (r *Real) SetGrants(tb testing.TB, user string, grants ...Grant) {
 			}
 			operations = append(operations, operation)
 		}
+
 		acl = acl.Operations(operations...)
 		switch grant.TopicPrefix {
 		case "":
@@ -293,6 +307,7 @@ func (r *Real) SetGrants(tb testing.TB, user string, grants ...Grant) {
 		default:
 			acl = acl.Topics(grant.TopicPrefix).ResourcePatternType(kadm.ACLPatternPrefixed)
 		}
+
 		answers, err := admin.CreateACLs(tb.Context(), acl)
 		for _, answer := range answers {
 			err = errors.Join(err, answer.Err)
@@ -301,5 +316,6 @@ func (r *Real) SetGrants(tb testing.TB, user string, grants ...Grant) {
 			tb.Fatalf("kafkatest: acls: %v", err)
 		}
 	}
+
 	r.Settle(tb)
 }

@@ -16,8 +16,7 @@ import (
 	"time"
 )
 
-// Separate is a real cluster with a process for each node, so that one can be restarted while the others go on. It has
-// no policy.
+// Separate is a real cluster with one process per node, so that nodes can be restarted individually. It has no policy.
 type Separate struct {
 	*Real
 	nodes []*SeparateNode
@@ -30,7 +29,7 @@ type SeparateNode struct {
 	process   *realProcess
 }
 
-// StartSeparate starts such a cluster for one test.
+// StartSeparate starts a [Separate] cluster for one test.
 func StartSeparate(tb testing.TB, opts RealOptions) *Separate {
 	tb.Helper()
 	RequireReal(tb)
@@ -38,11 +37,13 @@ func StartSeparate(tb testing.TB, opts RealOptions) *Separate {
 	if err != nil {
 		tb.Fatalf("kafkatest: %v", err)
 	}
+
 	config := map[string]string{
-		// The others notice within seconds that a node is gone.
+		// Detect a failed node within seconds.
 		"broker.session.timeout.ms":    "6000",
 		"broker.heartbeat.interval.ms": "500",
 	}
+
 	maps.Copy(config, opts.Config)
 	opts.Config = config
 	s := &Separate{Real: &Real{opts: opts, dir: tb.TempDir()}}
@@ -50,11 +51,12 @@ func StartSeparate(tb testing.TB, opts RealOptions) *Separate {
 	if err != nil {
 		tb.Fatalf("kafkatest: %v", err)
 	}
+
 	cluster := clusterID()
-	var starts sync.WaitGroup // side by side, because each waits for the others' votes
+	var starts sync.WaitGroup // nodes start concurrently because each waits for the quorum
 	for i, file := range files {
 		node := &SeparateNode{dir: filepath.Join(s.dir, fmt.Sprint("node-", i+1))}
-		// Long enough to hand over what the node leads.
+		// Allow enough time for a controlled shutdown.
 		node.arguments = append([]string{"-Dkafkastorage.stop.seconds=10"},
 			javaArguments(classPath, opts, cluster, []string{file})...)
 		s.nodes = append(s.nodes, node)
@@ -72,26 +74,30 @@ func StartSeparate(tb testing.TB, opts RealOptions) *Separate {
 			}
 		}
 	})
+
 	if tb.Failed() {
 		tb.FailNow()
 	}
+
 	return s
 }
 
-// Nodes returns the nodes, by id.
+// Nodes returns the nodes, sorted by ID.
 func (s *Separate) Nodes() []*SeparateNode { return s.nodes }
 
-// Start starts a node, which goes on with its data, and waits until it serves. For a moment, a connection may have its
-// port.
+// Start starts a node with its existing data and waits until it is ready. It retries if a client connection temporarily
+// occupies the port.
 func (n *SeparateNode) Start() error {
 	if err := os.MkdirAll(n.dir, 0o700); err != nil {
 		return err
 	}
+
 	for try := 0; ; try++ {
 		process, err := startRealProcess(n.arguments, n.dir)
 		if err != nil {
 			return err
 		}
+
 		n.process = process
 		_, err = process.awaitReady()
 		if err == nil || try == 3 || !strings.Contains(err.Error(), "Address already in use") {
@@ -101,16 +107,18 @@ func (n *SeparateNode) Start() error {
 	}
 }
 
-// Stop stops a node in order: it hands over what it leads first.
+// Stop performs a controlled shutdown, which transfers leadership first.
 func (n *SeparateNode) Stop() error {
 	if err := n.process.command.Process.Signal(syscall.SIGTERM); err != nil {
 		return err
 	}
+
 	select {
 	case <-n.process.done:
 	case <-time.After(realStopPatience):
 		n.process.kill()
 	}
+
 	return nil
 }
 
@@ -119,10 +127,10 @@ func (n *SeparateNode) Signal(signal os.Signal) error {
 	return n.process.command.Process.Signal(signal)
 }
 
-// Kill ends a node at once.
+// Kill terminates a node immediately.
 func (n *SeparateNode) Kill() { n.process.kill() }
 
-// AwaitWhole waits until every node serves as a broker and every replica is in sync.
+// AwaitWhole waits until all brokers are registered and all replicas are in sync.
 func (s *Separate) AwaitWhole(ctx context.Context, tb testing.TB) {
 	tb.Helper()
 	admin := s.Admin(tb)
@@ -131,6 +139,7 @@ func (s *Separate) AwaitWhole(ctx context.Context, tb testing.TB) {
 		if err != nil || len(metadata.Brokers) < len(s.nodes) {
 			return false, ctx.Err()
 		}
+
 		for _, topic := range metadata.Topics {
 			for _, partition := range topic.Partitions {
 				if len(partition.ISR) < len(partition.Replicas) || partition.Leader < 0 {

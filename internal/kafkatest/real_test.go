@@ -30,7 +30,7 @@ func fresh(t *testing.T, opts RealOptions) (*Real, *RealClient) {
 	return real, real.Client(t)
 }
 
-// pairs reads settings that are written "key=value".
+// pairs parses space-separated key=value settings.
 func pairs(text string) map[string]string {
 	settings := map[string]string{}
 	for word := range strings.FieldsSeq(text) {
@@ -40,14 +40,14 @@ func pairs(text string) map[string]string {
 	return settings
 }
 
-// The policy is what the provider's verdicts are compared with. Its numbers are worked out by hand here, from the rule
-// of IBM Event Streams and its defaults: 1 GiB + 512 MiB + 2 × 10 MiB × 3 segments for each partition.
+// The policy is the reference for the provider's results. The expected numbers are calculated from the rule and
+// defaults of IBM Event Streams: 1 GiB + 512 MiB + 2 × 10 MiB × 3 segments per partition.
 func TestRealPolicy(t *testing.T) {
 	const partition, small = 1673527296, 512<<20 + 20<<20
 	real, client := fresh(t, RealOptions{Nodes: 3, Policy: "event_streams", EventStreamsDefaults: true})
 	for _, step := range []struct {
 		what, topic string
-		partitions  int64 // 0 changes a topic
+		partitions  int64 // 0 alters an existing topic
 		settings    string
 		limit       int64
 		refusal     string
@@ -73,17 +73,19 @@ func TestRealPolicy(t *testing.T) {
 			t.Errorf("%s: %v", step.what, err)
 		}
 	}
+
 	got := map[string]string{}
 	for name, topic := range real.PolicyReserved(t).Topics {
 		got[name] = topic.Bytes.String()
 	}
+
 	want := map[string]string{"a": fmt.Sprint(3 * small), "b": fmt.Sprint(small), "c": fmt.Sprint(1 << 30)}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
 }
 
-// What brokers take when tiered storage of a live topic changes is the ground for the rules at plan.
+// The plan-time rules are based on the tiered storage changes that brokers accept.
 func TestRealTieredChanges(t *testing.T) {
 	const on, off, readOnly, consent = "remote.storage.enable=true ", "remote.storage.enable=false ",
 		"remote.log.copy.disable=true ", "remote.log.delete.on.disable=true"
@@ -108,6 +110,7 @@ func TestRealTieredChanges(t *testing.T) {
 		if err := client.Create(t.Context(), topic); err != nil {
 			t.Fatal(err)
 		}
+
 		err := client.Alter(t.Context(), topic.Name, RealChange{Set: pairs(tt.change)})
 		if (err == nil) != tt.taken || err != nil && !errors.Is(err, kerr.InvalidConfig) {
 			t.Errorf("%q, then %q: %v", tt.before, tt.change, err)
@@ -118,21 +121,24 @@ func TestRealTieredChanges(t *testing.T) {
 // removedIn44 are settings that topicconfig knows from older brokers.
 var removedIn44 = []string{"message.downconversion.enable", "message.format.version"}
 
-// The table of settings is the broker's: the same keys, the same defaults.
+// Package topicconfig must have the same settings and defaults as the broker.
 func TestRealSettings_Defaults(t *testing.T) {
 	real, client := fresh(t, RealOptions{})
 	if err := client.Create(t.Context(), RealTopic{Name: "t"}); err != nil {
 		t.Fatal(err)
 	}
+
 	real.Settle(t)
 	broker, err := client.Settings(t.Context(), "t")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	got := topicconfig.Settings{}
 	for key, setting := range broker {
 		got[key] = setting.Value
 	}
+
 	want := topicconfig.KafkaDefaults()
 	maps.DeleteFunc(want, func(key, _ string) bool { return slices.Contains(removedIn44, key) })
 	if diff := cmp.Diff(want, got); diff != "" {
@@ -140,13 +146,14 @@ func TestRealSettings_Defaults(t *testing.T) {
 	}
 }
 
-// A value is refused offline exactly if the broker refuses it.
+// Offline validation rejects a value if and only if the broker does.
 func TestRealSettings_Limits(t *testing.T) {
 	_, client := fresh(t, RealOptions{})
 	for _, spec := range topicconfig.Specs() {
 		if slices.Contains(removedIn44, spec.Key) || spec.Key == topicconfig.RemoteStorageEnable {
-			continue // the second is a matter of the broker's own settings
+			continue // the latter depends on the broker's configuration
 		}
+
 		limits := spec.Limits
 		var values []string
 		switch spec.Type {
@@ -164,11 +171,13 @@ func TestRealSettings_Limits(t *testing.T) {
 				values = append(values, word+",", word+";"+word, word+","+word)
 			}
 		}
+
 		for _, value := range values {
-			// The least value of these two has risen with Kafka 4; older clusters take less.
+			// Kafka 4 raised the minimum of these two settings; older clusters accept lower values.
 			if n := len(value); spec.Key == "segment.bytes" && n < 7 || spec.Key == "flush.messages" && value == "0" {
 				continue
 			}
+
 			offline := topicconfig.Settings{spec.Key: value}.Validate()
 			topic := RealTopic{Name: "t", Settings: map[string]string{spec.Key: value}}
 			broker := client.ProbeCreate(t.Context(), topic)
@@ -179,7 +188,7 @@ func TestRealSettings_Limits(t *testing.T) {
 	}
 }
 
-// A name is refused offline exactly if the broker refuses it.
+// Offline validation rejects a name if and only if the broker does.
 func TestRealNames(t *testing.T) {
 	_, client := fresh(t, RealOptions{})
 	for _, name := range []string{

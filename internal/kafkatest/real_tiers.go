@@ -17,12 +17,12 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// realTierPatience is for what brokers do in the background.
+// realTierPatience limits the wait for the brokers' background tasks.
 const realTierPatience = time.Minute
 
 func (r *Real) tierFolder() string { return filepath.Join(r.dir, "tier") }
 
-// tieredProperties switch tiered storage on, in seconds instead of minutes.
+// tieredProperties enable tiered storage, with intervals of seconds instead of minutes.
 func tieredProperties(tier string) map[string]string {
 	const remote = "org.apache.kafka.server.log.remote."
 	const rlmm = "rlmm.config.remote.log.metadata."
@@ -34,7 +34,7 @@ func tieredProperties(tier string) map[string]string {
 		"remote.log.metadata.manager.class.name":    remote + "metadata.storage.TopicBasedRemoteLogMetadataManager",
 		"remote.log.metadata.manager.listener.name": "PLAINTEXT",
 		"remote.log.metadata.manager.impl.prefix":   "rlmm.config.",
-		// One broker cannot keep what the defaults ask for.
+		// The defaults require more than one broker.
 		rlmm + "topic.replication.factor":         "1",
 		rlmm + "topic.num.partitions":             "1",
 		rlmm + "topic.min.isr":                    "1",
@@ -45,12 +45,11 @@ func tieredProperties(tier string) map[string]string {
 	}
 }
 
-// Offsets are the four ends of a partition.
+// Offsets are the boundaries of a partition's local and remote logs.
 type Offsets struct {
-	// Earliest is the first offset that can be read, from whichever tier; EarliestLocal the first that a broker keeps.
+	// Earliest is the log start offset, and EarliestLocal the local log start offset.
 	Earliest, EarliestLocal int64
-	// LatestTiered is the last offset in the remote tier; -1 where there is none. Latest is the one that
-	// comes next.
+	// LatestTiered is the last offset in remote storage, or -1. Latest is the log end offset.
 	LatestTiered, Latest int64
 }
 
@@ -77,37 +76,42 @@ func listOffsets(ctx context.Context, client *kgo.Client, topic string, partitio
 		}
 		*each.into = offset.Offset
 	}
+
 	return offsets, nil
 }
 
-// tierSegments lists the segments of a partition in the remote tier by their first offsets, in order and with all
-// leading zeros. A topic that was deleted and made again has only its own.
+// tierSegments returns the sorted, zero-padded base offsets of a partition's remote segments. For a recreated topic, it
+// omits those of the predecessor.
 func (r *Real) tierSegments(tb testing.TB, admin *kadm.Client, topic string, partition int32) []string {
 	tb.Helper()
 	topics, err := admin.ListTopics(tb.Context(), topic)
 	if err != nil {
 		tb.Fatal(err)
 	}
-	id := "*" // what a deleted topic has left
+
+	id := "*" // matches the remains of a deleted topic
 	if detail := topics[topic]; detail.Err == nil {
 		id = base64.RawURLEncoding.EncodeToString(detail.ID[:])
 	}
-	// A folder TOPIC-PARTITION-ID has files OFFSET-ID.log.
+
+	// Each directory TOPIC-PARTITION-ID contains files named OFFSET-ID.log.
 	folder := fmt.Sprintf("%s-%d-%s", topic, partition, id)
 	files, err := filepath.Glob(filepath.Join(r.tierFolder(), "*", folder, "*.log"))
 	if err != nil {
 		tb.Fatal(err)
 	}
+
 	var segments []string
 	for _, file := range files {
 		offset, _, _ := strings.Cut(filepath.Base(file), "-")
 		segments = append(segments, offset)
 	}
+
 	slices.Sort(segments)
 	return segments
 }
 
-// AwaitSegments waits until exactly that many segments of a partition are in the remote tier.
+// AwaitSegments waits until a partition has exactly the given number of remote segments.
 func (r *Real) AwaitSegments(tb testing.TB, topic string, partition int32, segments int) {
 	tb.Helper()
 	admin := r.Admin(tb)
@@ -120,8 +124,8 @@ func (r *Real) AwaitSegments(tb testing.TB, topic string, partition int32, segme
 	}
 }
 
-// AwaitOffsets waits until a partition's offsets satisfy a test, and returns them. An error is a reason to ask again: a
-// leader may be moving.
+// AwaitOffsets waits until a partition's offsets satisfy a condition, and returns them. Errors are retried because the
+// leader may be changing.
 func (r *Real) AwaitOffsets(tb testing.TB, topic string, partition int32, met func(Offsets) bool) Offsets {
 	tb.Helper()
 	client := newClient(tb, r.brokers)
@@ -133,10 +137,11 @@ func (r *Real) AwaitOffsets(tb testing.TB, topic string, partition int32, met fu
 	}); err != nil {
 		tb.Fatalf("kafkatest: offsets of %s-%d, last seen %+v, %v: %v", topic, partition, last, failed, err)
 	}
+
 	return last
 }
 
-// Produce writes records of that many bytes to a topic's first partition, each in a batch of its own.
+// Produce writes records of the given size to a topic's first partition, one per batch.
 func (r *Real) Produce(tb testing.TB, topic string, records, size int) {
 	tb.Helper()
 	if err := r.produce(tb.Context(), topic, 0, records, size); err != nil {

@@ -18,7 +18,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// A real broker deletes the first segment when the forecast says, in both tiers.
+// A real broker deletes the first segment at the forecast time, both locally and remotely.
 func TestRealRetention_TheForecastHolds(t *testing.T) {
 	const intervalMs = 1000
 	real := StartReal(t, RealOptions{Tiered: true, Config: map[string]string{
@@ -35,7 +35,7 @@ func TestRealRetention_TheForecastHolds(t *testing.T) {
 		"plain":  {topicconfig.Settings{"retention.ms": "6000"}, 0},
 		"sized":  {topicconfig.Settings{"retention.bytes": "6000000"}, 0},
 		"tiered": {tiered, 0},
-		"late":   {tiered, 8 * time.Second}, // tiered storage is switched on when there is data
+		"late":   {tiered, 8 * time.Second}, // tiered storage is enabled after data has been written
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -44,6 +44,7 @@ func TestRealRetention_TheForecastHolds(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			s := retention.Scenario{Rules: rules, CheckMs: intervalMs, TaskMs: intervalMs}
 			local, all := observe(t, real, name, settings, tt.tieredAfter, &s)
 			timeline := retention.Forecast(s)
@@ -54,7 +55,7 @@ func TestRealRetention_TheForecastHolds(t *testing.T) {
 				"left the broker": {local, timeline.Segments[0].When[retention.DeletedLocally]},
 				"was deleted":     {all, timeline.FirstMessage},
 			} {
-				const tolerance = 1500 // what a busy machine may add
+				const tolerance = 1500 // milliseconds, for a busy machine
 				t.Logf("the first message %s at %d to %d ms, forecast %d to %d", what,
 					is.seen.from-s.Start, is.seen.to-s.Start, is.want.Earliest-s.Start, is.want.Latest-s.Start)
 				if is.seen.to < is.want.Earliest-tolerance || is.seen.from > is.want.Latest+tolerance {
@@ -65,11 +66,11 @@ func TestRealRetention_TheForecastHolds(t *testing.T) {
 	}
 }
 
-// span is when something was seen: not yet at from, and at to.
+// span is the interval in which an event occurred.
 type span struct{ from, to int64 }
 
-// observe writes a record of 100 kB every 100 ms until the first one is deleted from the broker and from everywhere. It
-// fills in what the scenario has to know of that.
+// observe writes a 100 kB record every 100 ms until the first one has been deleted from both tiers. It records the
+// actual start times and write rate in the scenario.
 func observe(
 	t *testing.T, real *Real, topic string, settings topicconfig.Settings, tieredAfter time.Duration,
 	s *retention.Scenario,
@@ -77,6 +78,7 @@ func observe(
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 45*time.Second)
 	defer cancel()
+
 	client, err := kgo.NewClient(
 		kgo.SeedBrokers(real.Bootstrap()), kgo.DefaultProduceTopic(topic),
 		kgo.ProducerBatchCompression(kgo.NoCompression()),
@@ -85,6 +87,7 @@ func observe(
 		t.Fatal(err)
 	}
 	defer client.Close()
+
 	admin := kadm.NewClient(client)
 	configs := map[string]*string{}
 	for key, value := range settings {
@@ -92,6 +95,7 @@ func observe(
 			configs[key] = kadm.StringPtr(value)
 		}
 	}
+
 	if _, err := admin.CreateTopic(ctx, 1, 1, configs, topic); err != nil {
 		t.Fatal(err)
 	}
@@ -103,16 +107,19 @@ func observe(
 	if retained, bounded := s.Rules.RetentionBytes.Bounded(); bounded {
 		decisiveBytes += retained
 	}
+
 	decisiveRecord := int(decisiveBytes/recordBytes) - 1
 
 	ticker := time.NewTicker(100 * time.Millisecond)
 	defer ticker.Stop()
+
 	for n, last := 0, int64(0); local.to == 0 || all.to == 0; n++ {
 		now := time.Now()
 		record := &kgo.Record{Value: make([]byte, recordBytes), Timestamp: now}
 		if err := client.ProduceSync(ctx, record).FirstErr(); err != nil {
 			t.Fatal(err)
 		}
+
 		switch {
 		case n == 0:
 			s.Start, s.TieredFrom = now.UnixMilli(), now.UnixMilli()
@@ -125,10 +132,12 @@ func observe(
 			}
 			s.TieredFrom, tieredAfter = time.Now().UnixMilli(), 0
 		}
+
 		offsets, err := listOffsets(ctx, client, topic, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		seen := span{last, time.Now().UnixMilli()}
 		if local.to == 0 && offsets.EarliestLocal > 0 {
 			local = seen
@@ -139,5 +148,6 @@ func observe(
 		last = now.UnixMilli()
 		<-ticker.C
 	}
+
 	return local, all
 }

@@ -18,50 +18,45 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// How says what happens to a request on its way.
+// How is a kind of network fault.
 type How int
 
-// What can happen on the wire.
+// The network faults.
 const (
-	// CutBefore ends the connection before the cluster has seen the request.
+	// CutBefore closes the connection before the cluster receives the request.
 	CutBefore How = iota + 1
-	// CutAfter ends the connection after the cluster has done what was asked: only the
-	// answer is lost.
+	// CutAfter closes the connection after the request is executed, so only the response is lost.
 	CutAfter
-	// Delay holds the answer back.
+	// Delay delays the response.
 	Delay
 )
 
-// Disturbance is a fault of the network and not of the cluster: the client cannot
-// know what has become of its request.
+// Disturbance is a network fault, after which the client cannot know whether its request was executed.
 type Disturbance struct {
-	// Request is Kafka's name of the request, such as CreateTopics.
+	// Request is the name of the request, such as CreateTopics.
 	Request string
-	// Topic strikes only requests that name this topic; empty strikes all.
+	// Topic, if set, restricts the fault to requests that name this topic.
 	Topic string
-	// Writes strikes only requests that change something: none with validate-only.
-	// Probes strikes only those with validate-only.
+	// Probes restricts the fault to validate-only requests, and Writes to all others.
 	Writes, Probes bool
-	// How says what happens.
-	How How
-	// By is how long Delay holds an answer back.
+	How            How
+	// By is the duration of a Delay.
 	By time.Duration
-	// Skip is how many requests pass before the first is struck.
+	// Skip is the number of matching requests to let through first.
 	Skip int
-	// Times is how many requests are struck; 0 means all, until it is removed.
+	// Times is the number of requests to affect. 0 affects all until the fault is removed.
 	Times int
 }
 
-// Disturb installs a disturbance and returns what removes it and says how many
-// requests it has struck.
+// Disturb installs a network fault. The returned function removes it and reports how many requests it affected.
 func (f *Fake) Disturb(tb testing.TB, d Disturbance) (remove func() (struck int)) {
 	tb.Helper()
 	return f.wire.add(int16(requestKey(tb, d.Request)), d)
 }
 
-// wire holds the disturbances of a cluster's connections, and what its answers lack.
+// wire intercepts a fake cluster's connections to inject faults and complete responses.
 type wire struct {
-	// complete adds to an answer what Kafka's has and the fake's has not.
+	// complete adds the fields that Kafka returns and kfake omits.
 	complete func(request kmsg.Request, response kmsg.Response) (changed bool)
 
 	mu   sync.Mutex
@@ -78,6 +73,7 @@ type disturbance struct {
 func (w *wire) add(key int16, d Disturbance) func() int {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	added := &disturbance{Disturbance: d, key: key}
 	w.list = append(w.list, added)
 	return func() int {
@@ -88,44 +84,48 @@ func (w *wire) add(key int16, d Disturbance) func() int {
 	}
 }
 
-// strike returns what happens to a request, given as its whole frame.
+// strike returns the fault for a request frame, or nil.
 func (w *wire) strike(frame []byte) *disturbance {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	key := int16(binary.BigEndian.Uint16(frame[4:]))
 	for _, d := range w.list {
 		if d.removed || d.key != key || d.Times > 0 && d.struck == d.Times || !names(frame, d.Topic) {
 			continue
 		}
+
 		if request := parse(frame); request != nil && !picks(request, d.Writes, d.Probes) {
 			continue
 		}
+
 		if d.seen++; d.seen <= d.Skip {
 			continue
 		}
 		d.struck++
 		return d
 	}
+
 	return nil
 }
 
-// names says that a request holds a text, as the protocol writes one: with its
-// length before it, in one of two ways.
+// names reports whether a frame contains a length-prefixed string, in the compact or the classic encoding.
 func names(frame []byte, text string) bool {
 	return text == "" || bytes.Contains(frame, append([]byte{byte(len(text) + 1)}, text...)) ||
 		bytes.Contains(frame, append([]byte{0, byte(len(text))}, text...))
 }
 
-// parse reads a request; nil where it is none that we know.
+// parse decodes a request frame. It returns nil for an unknown or malformed request.
 func parse(frame []byte) kmsg.Request {
 	reader := kbin.Reader{Src: frame[4:]}
 	key, version := reader.Int16(), reader.Int16()
-	reader.Int32() // its correlation id
+	reader.Int32() // correlation ID
 	reader.NullableString()
 	request := kmsg.RequestForKey(key)
 	if request == nil {
 		return nil
 	}
+
 	request.SetVersion(version)
 	if request.IsFlexible() {
 		kmsg.SkipTags(&reader)
@@ -133,16 +133,17 @@ func parse(frame []byte) kmsg.Request {
 	if request.ReadFrom(reader.Src) != nil {
 		return nil
 	}
+
 	return request
 }
 
-// validateOnly reads the flag of the requests that have one.
+// validateOnly reports whether a request has a ValidateOnly flag that is set.
 func validateOnly(request kmsg.Request) bool {
 	flag := reflect.ValueOf(request).Elem().FieldByName("ValidateOnly")
 	return flag.IsValid() && flag.Bool()
 }
 
-// listen is what the cluster listens with.
+// listen opens an intercepting listener for the cluster.
 func (w *wire) listen(network, address string) (net.Listener, error) {
 	listener, err := net.Listen(network, address)
 	if err != nil {
@@ -162,68 +163,74 @@ func (l *wireListener) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	return &wireConn{
 		Conn: conn, wire: l.wire, closed: make(chan struct{}),
 		struck: map[uint32]*disturbance{}, writes: map[uint32]kmsg.Request{},
 	}, nil
 }
 
-// maxFrame is more than any request of a test; whatever begins with a larger number
-// is no request, and the connection is left alone (TLS begins so).
+// maxFrame exceeds the size of any test request. A connection that starts with a larger length, as TLS does, is passed
+// through unchanged.
 const maxFrame = 64 << 20
 
-// wireConn reads whole requests and disturbs them or their answers.
+// wireConn buffers whole requests so that it can apply faults to them or their responses.
 type wireConn struct {
 	net.Conn
 	wire *wire
 
-	ahead  bytes.Buffer // read and not handed on yet
+	ahead  bytes.Buffer // read but not yet delivered
 	opaque bool
 
 	closeOnce sync.Once
 	closed    chan struct{}
 
 	mu     sync.Mutex
-	struck map[uint32]*disturbance // by correlation id
+	struck map[uint32]*disturbance // by correlation ID
 	writes map[uint32]kmsg.Request
 }
 
-// Close ends the connection and whoever waits in it.
+// Close closes the connection and interrupts any delay.
 func (c *wireConn) Close() error {
 	c.closeOnce.Do(func() { close(c.closed) })
 	return c.Conn.Close()
 }
 
-// Read hands a request on unless the connection is cut before it.
+// Read delivers a request unless a fault closes the connection first.
 func (c *wireConn) Read(p []byte) (int, error) {
 	if c.ahead.Len() == 0 && !c.opaque {
 		if err := c.readFrame(); err != nil {
 			return 0, err
 		}
 	}
+
 	if c.ahead.Len() == 0 {
 		return c.Conn.Read(p)
 	}
+
 	return c.ahead.Read(p)
 }
 
-// readFrame reads a request ahead.
+// readFrame buffers the next request.
 func (c *wireConn) readFrame() error {
 	var length [4]byte
 	if _, err := io.ReadFull(c.Conn, length[:]); err != nil {
 		return err
 	}
+
 	size := binary.BigEndian.Uint32(length[:])
 	if size > maxFrame || size < 8 {
 		c.opaque = true
 		c.ahead.Write(length[:])
 		return nil
 	}
+
 	frame := make([]byte, 4+size)
 	copy(frame, length[:])
 	if _, err := io.ReadFull(c.Conn, frame[4:]); err != nil {
 		return err
 	}
+
 	if d := c.wire.strike(frame); d != nil {
 		if d.How == CutBefore {
 			return errors.Join(io.EOF, c.Close())
@@ -232,16 +239,18 @@ func (c *wireConn) readFrame() error {
 		c.struck[binary.BigEndian.Uint32(frame[8:])] = d
 		c.mu.Unlock()
 	}
+
 	if request := parse(frame); answersLack(request) {
 		c.mu.Lock()
 		c.writes[binary.BigEndian.Uint32(frame[8:])] = request
 		c.mu.Unlock()
 	}
+
 	c.ahead.Write(frame)
 	return nil
 }
 
-// answersLack says whether the fake's answers to a request may have to be completed.
+// answersLack reports whether kfake's response to a request may need to be completed.
 func answersLack(request kmsg.Request) bool {
 	switch r := request.(type) {
 	case *kmsg.CreateTopicsRequest, *kmsg.CreatePartitionsRequest, *kmsg.IncrementalAlterConfigsRequest,
@@ -250,14 +259,16 @@ func answersLack(request kmsg.Request) bool {
 	case *kmsg.DescribeConfigsRequest:
 		return len(r.Resources) > 0 && r.Resources[0].ResourceType == kmsg.ConfigResourceTypeBroker
 	}
+
 	return false
 }
 
-// Write hands an answer on; the fake writes each in one piece.
+// Write delivers a response. kfake writes each response in a single call.
 func (c *wireConn) Write(p []byte) (int, error) {
 	if len(p) < 8 || c.opaque {
 		return c.Conn.Write(p)
 	}
+
 	id := binary.BigEndian.Uint32(p[4:])
 	c.mu.Lock()
 	d, write := c.struck[id], c.writes[id]
@@ -270,30 +281,34 @@ func (c *wireConn) Write(p []byte) (int, error) {
 	if d != nil && d.How == Delay {
 		timer := time.NewTimer(d.By)
 		defer timer.Stop()
+
 		select {
 		case <-timer.C:
 		case <-c.closed:
 		}
 	}
+
 	if write != nil {
 		if _, err := c.Conn.Write(c.wire.completed(write, p)); err != nil {
 			return 0, err
 		}
 		return len(p), nil
 	}
+
 	return c.Conn.Write(p)
 }
 
-// completed returns the frame of an answer with what it lacks.
+// completed returns a response frame with the missing fields added.
 func (w *wire) completed(request kmsg.Request, frame []byte) []byte {
 	response := request.ResponseKind()
-	header := 8 // size and correlation id
+	header := 8 // size and correlation ID
 	if response.IsFlexible() {
 		header++ // no tags
 	}
 	if response.ReadFrom(frame[header:]) != nil || !w.complete(request, response) {
 		return frame
 	}
+
 	whole := response.AppendTo(bytes.Clone(frame[:header]))
 	binary.BigEndian.PutUint32(whole, uint32(len(whole)-4))
 	return whole

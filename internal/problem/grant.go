@@ -95,7 +95,8 @@ func (l Login) grantActions(topic string, operations []string) string {
 	slices.Sort(actions)
 	actions = slices.Compact(actions)
 
-	return fmt.Sprintf("Allow these actions for the provider's IAM identity on %s:\n  %s", of, strings.Join(actions, ", "))
+	return fmt.Sprintf("Allow these actions for the provider's IAM identity on %s:\n  %s",
+		of, strings.Join(actions, ", "))
 }
 
 // iamPrerequisites lists the operations that require a second action, which an ACL would imply. The same table says

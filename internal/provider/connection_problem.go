@@ -13,9 +13,9 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 )
 
-// connectionProblem is why the cluster cannot be reached or read. What can go wrong with a connection, and the words
-// for it, are in internal/kafka/connect.go. Settings of the provider block are named in the text: a path would be
-// looked for in the resource whose call this is.
+// connectionProblem explains why the cluster cannot be reached or read. Connection failures are classified in
+// internal/kafka/connect.go. Provider arguments are named in the text, because Terraform would resolve an attribute
+// path against the current resource.
 func connectionProblem(err error, settings providerconfig.Settings) problem.Problem {
 	var (
 		answer      *kafka.Error
@@ -44,29 +44,34 @@ func connectionProblem(err error, settings providerconfig.Settings) problem.Prob
 				providerconfig.EnvironmentHint(failed.Setting),
 			)
 		}
+
 		if settings.IgnoresAllProxy && failed.IsNetwork() {
 			text += "\nThe provider ignores ALL_PROXY. To connect through a SOCKS5 proxy, set proxy_url."
 		}
 		return problem.Errorf("", failed.Title,
 			"%s\n\nTried %s %s: %s", text, failed.Server, security(settings.Kafka), failed.Detail)
 	}
+
 	return problem.Errorf("", "Kafka cluster cannot be reached", "%v.", err)
 }
 
-// security says how the connection was tried.
+// security describes the TLS, SASL and proxy settings of a connection.
 func security(config kafka.Config) string {
 	text := "with TLS"
 	if config.TLS == nil {
 		text = "without TLS"
 	}
+
 	if login := config.SASL; login != nil {
 		text += ", with the login " + login.Mechanism.OnTheWire()
 		if login.Username != "" {
 			text += fmt.Sprintf(" as %q", login.Username)
 		}
 	}
+
 	if config.Proxy != nil {
 		text += ", through the proxy " + config.Proxy.Address
 	}
+
 	return text
 }

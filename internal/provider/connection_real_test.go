@@ -16,7 +16,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// Secrets of these tests, as far as they must not be seen anywhere.
+// Secrets that must not appear in any output.
 const (
 	clientSecret = "secret-of-the-client"
 	wrongSecret  = "hunter2"
@@ -24,12 +24,12 @@ const (
 
 var secrets = []string{"pass-of-", clientSecret, wrongSecret, proxyPassword, "PRIVATE KEY", "eyJhbGciOi"}
 
-// secureCluster has a listener for each way to connect; all tests share it.
+// secureCluster is a shared cluster with an authorizer and secure listeners.
 type secureCluster struct {
 	realCluster
 	*kafkatest.RealSecurity
 
-	files map[string]string // of a client
+	files map[string]string // the client's certificates, keys and token
 }
 
 func freshSecure(t *testing.T) secureCluster {
@@ -41,22 +41,26 @@ func freshSecure(t *testing.T) secureCluster {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	client, err := c.Authority.Issue(kafkatest.CertificateOptions{Name: kafkatest.UserRoot})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	expired, err := c.Authority.Issue(kafkatest.CertificateOptions{Name: kafkatest.UserRoot, Expired: true})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c.files = map[string]string{
 		"ca.pem": c.Authority.PEM, "stranger.pem": stranger.PEM, "client.pem": client.PEM, "client.key": client.Key,
 		"expired.pem": expired.PEM, "expired.key": expired.Key, "token": c.Signer.Token(kafkatest.UserRoot) + "\n",
 	}
+
 	return c
 }
 
-// provider is a provider block for a listener, with more in it; "" is the listener without TLS and login.
+// provider returns a provider block for a listener, with additional content. "" selects the plaintext listener.
 func (c secureCluster) provider(listener, more string) string {
 	address := c.Address(listener)
 	if listener == "" {
@@ -66,12 +70,12 @@ func (c secureCluster) provider(listener, more string) string {
 		"  advice = false\n  %s\n}\n", address, more)
 }
 
-// as is a provider block for a user, with more in it.
+// as returns a provider block that authenticates as a user, with additional content.
 func (c secureCluster) as(user, more string) string {
 	return c.provider(kafkatest.ListenerSASL, noTLS+login("plain", user, kafkatest.Password(user))+more)
 }
 
-// Blocks of the provider.
+// Nested blocks of the provider configuration.
 const (
 	noTLS   = "tls { enabled = false }\n"
 	trusted = "tls { ca_pem = \"ca.pem\" }\n"
@@ -93,8 +97,8 @@ func oauth(arguments ...string) string {
 	return "sasl {\n mechanism = \"oauthbearer\"\n oauth {\n" + strings.Join(arguments, "\n") + "\n}\n}\n"
 }
 
-// Every way to authenticate that a broker offers leads to a topic, and no secret gets into Terraform's trace log, its
-// output or the state. The login of Amazon MSK is tested in internal/kafka.
+// Every method can create a topic, and no secret appears in Terraform's trace log, output or state. MSK IAM is tested
+// in internal/kafka.
 func TestRealConnection_EveryWayToAuthenticate(t *testing.T) {
 	c := freshSecure(t)
 	const root = kafkatest.UserRoot
@@ -103,6 +107,7 @@ func TestRealConnection_EveryWayToAuthenticate(t *testing.T) {
 	proxy := kafkatest.StartProxy(t, kafkatest.ProxyOptions{
 		Hosts: []string{kafkatest.PrivateHost}, Username: "tunnel", Password: proxyPassword + "@/",
 	})
+
 	proxyURL := "://tunnel:" + proxyPassword + "%40%2F@" + proxy
 
 	for i, test := range []struct{ name, listener, blocks, environment string }{
@@ -158,6 +163,7 @@ func TestRealConnection_EveryWayToAuthenticate(t *testing.T) {
 				name, value, _ := strings.Cut(variable, "=")
 				w.Env[name] = value
 			}
+
 			w.Env["TF_LOG"], w.Env["TF_LOG_PATH"] = "TRACE", filepath.Join(w.Dir, "log")
 			w.Write(topic(fmt.Sprintf("way%d", i), 1, ""))
 			w.Apply(tftest.Success).Omits(t, append(secrets, "Warning")...)
@@ -176,7 +182,7 @@ func TestRealConnection_EveryWayToAuthenticate(t *testing.T) {
 	}
 }
 
-// What a broker or a token endpoint refuses is one error with the argument to correct, and without the secret.
+// A rejection by a broker or token endpoint yields one error that names the argument and omits the secret.
 func TestRealConnection_OneErrorNamesTheSetting(t *testing.T) {
 	c := freshSecure(t)
 	tokens := kafkatest.StartTokenServer(t, c.Signer, clientSecret)

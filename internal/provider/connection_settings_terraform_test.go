@@ -10,7 +10,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// Terraform itself reports a misspelt argument, also inside a block, and each mistake has the cure.
+// Terraform reports misspelled arguments, even in nested blocks, and every error states the fix.
 func TestConnectionSettings_WithTerraform(t *testing.T) {
 	t.Parallel()
 	const twoTokens = "sasl {\n mechanism = \"oauthbearer\"\n oauth {\n token = 1\n token_file = \"f\"\n}\n}"
@@ -32,7 +32,7 @@ func TestConnectionSettings_WithTerraform(t *testing.T) {
 	}
 }
 
-// The environment alone is enough, under the names of the most used Kafka provider too.
+// Environment variables alone are sufficient, including those of Mongey/kafka.
 func TestConnectionSettings_FromTheEnvironment(t *testing.T) {
 	t.Parallel()
 	w := tftest.NewWorkspace(t, topic("t", 1, ""))

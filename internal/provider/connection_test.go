@@ -17,10 +17,10 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// ignore reads what a client sends and never answers.
+// ignore discards a client's requests and never responds.
 func ignore(conn net.Conn) { _, _ = io.Copy(io.Discard, conn) }
 
-// closedPort is an address on which nobody listens.
+// closedPort returns a loopback address with no listener.
 func closedPort(t *testing.T) string {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
@@ -28,10 +28,11 @@ func closedPort(t *testing.T) string {
 		t.Fatal(err)
 	}
 	defer func() { _ = listener.Close() }()
+
 	return listener.Addr().String()
 }
 
-// advertisesElsewhere is a bootstrap server of a cluster whose broker advertises a name that cannot be resolved.
+// advertisesElsewhere starts a bootstrap server whose broker advertises an unresolvable host name.
 func advertisesElsewhere(t *testing.T, broker string) string {
 	t.Helper()
 	return kafkatest.Serve(t, func(client net.Conn) {
@@ -40,6 +41,7 @@ func advertisesElsewhere(t *testing.T, broker string) string {
 			return
 		}
 		defer func() { _ = server.Close() }()
+
 		go func() { _, _ = io.Copy(server, client) }()
 		answer := make([]byte, 1<<16)
 		for {
@@ -47,14 +49,14 @@ func advertisesElsewhere(t *testing.T, broker string) string {
 			if err != nil {
 				return
 			}
-			// Both names have nine letters, so that the lengths in the answer stay right.
+			// Both names have nine characters, so the length fields in the response stay valid.
 			_, _ = client.Write(bytes.ReplaceAll(answer[:n], []byte("127.0.0.1"), []byte("b.invalid")))
 		}
 	})
 }
 
-// A cluster that cannot be reached is one error with the argument to correct, however many topics there are. It costs
-// one request_timeout, and the state stays as it was.
+// An unreachable cluster yields one error that names the argument, regardless of the number of topics. It costs one
+// request_timeout and leaves the state unchanged.
 func TestConnection_OneErrorNamesTheCause(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Brokers: 1})
@@ -62,6 +64,7 @@ func TestConnection_OneErrorNamesTheCause(t *testing.T) {
 	for i := range 5 {
 		topics += topic(fmt.Sprintf("t%d", i), 1, "")
 	}
+
 	w := tftest.NewWorkspace(t, plainKafka(fake)+topics)
 	w.Apply(tftest.Success)
 	w.Env["TF_CLI_ARGS_plan"] = "-parallelism=1" // five timeouts would come one after the other
@@ -78,12 +81,13 @@ func TestConnection_OneErrorNamesTheCause(t *testing.T) {
 			t.Errorf("%s: took %s", test.title, took)
 		}
 	}
+
 	w.Destroy(tftest.Failure)
 	w.Write(plainKafka(fake) + topics)
 	w.Plan(tftest.NoChanges)
 }
 
-// Ctrl-C ends a plan that waits for a server.
+// Ctrl-C stops a plan that is waiting for a server.
 func TestConnection_InterruptEndsTheWait(t *testing.T) {
 	t.Parallel()
 	met := make(chan struct{}, 100)
@@ -91,6 +95,7 @@ func TestConnection_InterruptEndsTheWait(t *testing.T) {
 		met <- struct{}{}
 		ignore(conn)
 	})
+
 	plan := tftest.NewWorkspace(t, providerBlock(server, "")+topic("t", 1, "")).
 		Start("plan", "-no-color", "-input=false")
 	select {
@@ -98,17 +103,19 @@ func TestConnection_InterruptEndsTheWait(t *testing.T) {
 	case <-plan.Done:
 		t.Fatal(plan.Wait().Text)
 	}
+
 	start := time.Now()
 	if err := plan.Command.Process.Signal(os.Interrupt); err != nil {
 		t.Fatal(err)
 	}
+
 	got := plan.Wait()
 	if took := time.Since(start); took > 2*time.Second || got.Code != 1 {
 		t.Errorf("exit %d after %s:\n%s", got.Code, took, got.Text)
 	}
 }
 
-// The cluster may be made by the same apply, with its password. A mistake is then found before anything is written.
+// The same apply may create the cluster and its password. Invalid settings are then reported before any write.
 func TestConnection_SettingsOfTheSameApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Users: map[string]string{"late": "a-password"}})
@@ -140,14 +147,15 @@ provider "kafkastorage" {
 	w.Destroy(tftest.Success)
 }
 
-// runLoginExample plans an example with a login, with the files and secrets that its comment asks for. Nobody
-// answers, so it shows that the settings are accepted; logins are tested against real clusters.
+// runLoginExample plans an authentication example with the files and secrets that its comment mentions. No broker
+// responds, so it only shows that the settings are accepted; other tests authenticate against real clusters.
 func runLoginExample(t *testing.T, text string) {
 	t.Helper()
 	authority, err := kafkatest.NewAuthority("example")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	certificate, err := authority.Issue(kafkatest.CertificateOptions{Name: "topics"})
 	if err != nil {
 		t.Fatal(err)
@@ -163,6 +171,7 @@ func runLoginExample(t *testing.T, text string) {
 	w.WriteFiles(map[string]string{
 		"ca.pem": authority.PEM, "topics.pem": certificate.PEM, "topics.key": certificate.Key,
 	})
+
 	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"] = closedPort(t)
 	w.Env["KAFKASTORAGE_REQUEST_TIMEOUT"] = "1s"
 	for _, name := range []string{
@@ -173,5 +182,6 @@ func runLoginExample(t *testing.T, text string) {
 			w.Env[name] = "a-secret"
 		}
 	}
+
 	w.Plan(tftest.Failure).Contains(t, "Error: "+title, w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"])
 }

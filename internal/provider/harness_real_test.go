@@ -16,17 +16,17 @@ import (
 )
 
 var (
-	// realService enforces the rule of Event Streams once it has a capacity: three nodes in three
-	// racks, the service's defaults, and ready to create any topic that a client merely asks about.
+	// realService imitates Event Streams: three nodes in three racks, the service's defaults, automatic topic creation,
+	// and its storage rule once a capacity is set.
 	realService = kafkatest.RealOptions{
 		Nodes: 3, Racks: []string{"a", "b", "c"}, Policy: "event_streams", EventStreamsDefaults: true,
 		Config: map[string]string{"auto.create.topics.enable": "true"},
 	}
-	// realTiered is one node that tiers within seconds.
+	// realTiered is one node that copies segments to remote storage within seconds.
 	realTiered = kafkatest.RealOptions{Tiered: true}
 )
 
-// realTimeout bounds what a test asks the cluster for itself.
+// realTimeout limits a test's own requests to the cluster.
 const realTimeout = time.Minute
 
 // realCluster is a shared cluster, emptied for one test, with a plain client.
@@ -36,7 +36,7 @@ type realCluster struct {
 	client *kafkatest.RealClient
 }
 
-// freshReal empties the cluster of these options; nothing is enforced.
+// freshReal returns the shared cluster for these options, without topics and without a capacity.
 func freshReal(t *testing.T, options kafkatest.RealOptions) realCluster {
 	t.Helper()
 	real := kafkatest.SharedReal(t, options)
@@ -44,24 +44,26 @@ func freshReal(t *testing.T, options kafkatest.RealOptions) realCluster {
 	return realCluster{Real: real, t: t, client: real.Client(t)}
 }
 
-// do asks the cluster for something and settles it on all brokers.
+// do runs a request and waits until all brokers have seen its effect.
 func (c realCluster) do(what func(ctx context.Context) error) {
 	c.t.Helper()
 	ctx, cancel := context.WithTimeout(c.t.Context(), realTimeout)
 	defer cancel()
+
 	if err := what(ctx); err != nil {
 		c.t.Fatal(err)
 	}
+
 	c.Settle(c.t)
 }
 
-// create creates a topic behind Terraform's back.
+// create creates a topic outside Terraform.
 func (c realCluster) create(topic kafkatest.RealTopic) {
 	c.t.Helper()
 	c.do(func(ctx context.Context) error { return c.client.Create(ctx, topic) })
 }
 
-// sets asserts what a topic itself sets; nil where there is no such topic.
+// sets asserts a topic's overrides. nil expects the topic not to exist.
 func (c realCluster) sets(topic string, want map[string]string) {
 	c.t.Helper()
 	c.do(func(ctx context.Context) error {
@@ -73,7 +75,7 @@ func (c realCluster) sets(topic string, want map[string]string) {
 	})
 }
 
-// describe returns a topic's partitions and id; 0 where there is no such topic.
+// describe returns a topic's partition count and ID, or 0 if it does not exist.
 func (c realCluster) describe(topic string) (partitions int, id string) {
 	c.t.Helper()
 	c.do(func(ctx context.Context) (err error) {
@@ -83,7 +85,7 @@ func (c realCluster) describe(topic string) (partitions int, id string) {
 	return partitions, id
 }
 
-// has says whether a topic exists.
+// has reports whether a topic exists.
 func (c realCluster) has(topic string) bool {
 	c.t.Helper()
 	partitions, _ := c.describe(topic)

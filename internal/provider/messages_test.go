@@ -14,7 +14,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// What the provider itself tells of the cluster, its answers and the names in a plan.
+// Collects the diagnostics about connections, broker responses and topic name conflicts.
 func TestMessages_OfTheCluster(t *testing.T) {
 	t.Parallel()
 	settings := providerconfig.Settings{Kafka: kafka.Config{Servers: []string{"b1:9092"}}}
@@ -23,6 +23,7 @@ func TestMessages_OfTheCluster(t *testing.T) {
 		err := &kafka.ConnectError{Problem: found, Server: "b1:9092", Detail: "the error of the network"}
 		all = append(all, connectionProblem(err, settings))
 	}
+
 	all = append(
 		all,
 		connectionProblem(&kafka.UnsupportedError{Request: "IncrementalAlterConfigs"}, settings),
@@ -63,6 +64,7 @@ func TestMessages_OfTheCluster(t *testing.T) {
 	} {
 		all = append(all, s.reporter.rejection(err, "change", "orders", sent))
 	}
+
 	kafkatest.Messages(t, "The cluster and its answers", all)
 }
 
@@ -75,5 +77,6 @@ func testSession(t *testing.T, settings providerconfig.Settings) *session {
 	if s.client != nil {
 		t.Cleanup(s.client.Close)
 	}
+
 	return s
 }

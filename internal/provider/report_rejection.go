@@ -15,7 +15,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// rejection is what the cluster answered to a write, or to its validate-only form.
+// rejection converts the error of a topic write, or of its validate-only form, to a problem.
 func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Change) problem.Problem {
 	var (
 		answer     *kafka.Error
@@ -59,7 +59,7 @@ func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Cha
 		found.Title = "Kafka did not " + verb + " the topic in time"
 		found.Detail = fmt.Sprintf("%q: %s\nIt may still do so. Plan again to see what the cluster has.",
 			topic, sentence(err))
-	case !errors.As(err, &answer): // the client's own words
+	case !errors.As(err, &answer): // not a broker response, so the default text applies
 	case kafka.IsAuthorization(err):
 		found.Title = "Not authorized to " + verb + " the topic"
 		found.Detail = fmt.Sprintf("%q: %s\n%s", topic, quote(answer), r.session.settings.MissingPermission(err))
@@ -72,20 +72,21 @@ func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Cha
 			found.Detail += "\nA broker may be cordoned: apply again when it takes replicas."
 		}
 	}
+
 	return found
 }
 
-// quote is the cluster's answer with Kafka's name of the error, which people search for.
+// quote formats the broker's message with the error code, which users search for.
 func quote(answer *kafka.Error) string {
 	return fmt.Sprintf("%s (%s).", strings.TrimRight(answer.Message, ". "), answer.Code)
 }
 
-// sentence ends an error's text with one full stop: brokers' words often have one.
+// sentence returns an error's text with exactly one final period.
 func sentence(err error) string {
 	return strings.TrimRight(err.Error(), ". ") + "."
 }
 
-// about is the attribute or setting that an answer speaks of.
+// about returns the attribute or setting that an error response refers to.
 func about(answer *kafka.Error, sent topicconfig.Change) string {
 	switch answer.Code {
 	case "INVALID_PARTITIONS":
@@ -93,6 +94,7 @@ func about(answer *kafka.Error, sent topicconfig.Change) string {
 	case "INVALID_REPLICATION_FACTOR", "INVALID_REPLICA_ASSIGNMENT":
 		return "replication_factor"
 	}
+
 	keys := sent.Set.Keys()
 	slices.SortFunc(keys, func(a, b string) int { return len(b) - len(a) }) // local.retention.ms before retention.ms
 	for _, key := range keys {
@@ -100,8 +102,10 @@ func about(answer *kafka.Error, sent topicconfig.Change) string {
 			return key
 		}
 	}
+
 	if answer.Code == "INVALID_CONFIG" {
 		return "config"
 	}
+
 	return "name"
 }

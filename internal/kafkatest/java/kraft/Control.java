@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A loopback HTTP server through which a test sets the capacity and reads what the policy counts. */
+/** The control endpoints with which a test sets the capacity and reads the policy's totals. */
 final class Control {
     private Control() {
     }

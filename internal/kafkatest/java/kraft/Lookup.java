@@ -19,11 +19,11 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
- * Reads the cluster's topics through its own plain listener. The metadata is served without the controller's thread,
- * so a policy that runs on that thread may wait for the answers.
+ * Reads the cluster's topics through its plaintext listener. Brokers serve metadata without the controller thread,
+ * so a policy that runs on that thread can safely block on the responses.
  */
 final class Lookup {
-    /** One topic as the rule sees it. */
+    /** The properties of a topic that the rule depends on. */
     record Topic(int partitions, int replicas, Map<String, String> settings) {
     }
 
@@ -43,13 +43,13 @@ final class Lookup {
         this.node = node;
     }
 
-    /** All topics but internal ones and names that start with two underscores. */
+    /** Returns all topics except internal ones and those whose names start with two underscores. */
     Map<String, Topic> topics() {
         Nodes.awaitMetadata();
         return asked(this::topicsNow);
     }
 
-    /** What a topic without settings of its own inherits. */
+    /** Returns the settings that a topic without overrides inherits. */
     Map<String, String> defaults() {
         Nodes.awaitMetadata();
         return asked(this::defaultsNow);
@@ -95,7 +95,7 @@ final class Lookup {
         T ask() throws Exception;
     }
 
-    /** A failed lookup is no verdict. The client sees no text of it, so it goes to the log in full. */
+    /** A failed lookup is not a policy violation. The client gets no details, so they are logged. */
     private static <T> T asked(Question<T> question) {
         try {
             return question.ask();

@@ -20,11 +20,11 @@ import org.apache.kafka.common.utils.Time;
 /**
  * Formats and runs one or several combined nodes in this JVM: {@code Main CLUSTER_ID PLATFORM FILE...}.
  *
- * <p>Prints one line {@code READY PORT} when all nodes serve; PORT is the control server's. Ends on SIGTERM and when
- * standard input closes, which is what the kernel does for a test process that was killed.
+ * <p>Prints {@code READY PORT} when all nodes have started; PORT is the control server's. Exits on SIGTERM and when
+ * standard input closes, which also happens if the test process is killed.
  */
 public final class Main {
-    /** Nothing of a test's cluster is kept, so nobody waits for the last vote of a dissolving quorum (5 s). */
+    /** A test cluster is discarded, so there is no need to wait 5 s for the quorum to shut down. */
     private static final long STOP_SECONDS = Long.getLong("kafkastorage.stop.seconds", 1);
 
     private Main() {
@@ -43,7 +43,7 @@ public final class Main {
         ReservedStorage.use(args[1], lookup);
         List<KafkaRaftServer> servers = nodes.stream()
             .map(node -> new KafkaRaftServer(new KafkaConfig(node), Time.SYSTEM)).collect(Collectors.toList());
-        // Each start waits for the quorum, so they have to start side by side.
+        // Each node waits for the quorum, so they must start concurrently.
         startTogether(servers);
         Nodes.watch(servers);
         HttpServer control = Control.start();
@@ -82,7 +82,7 @@ public final class Main {
             try {
                 server.startup();
             } catch (Throwable e) {
-                // The others would wait for this node's vote for ever.
+                // The other nodes would wait forever for this node's vote.
                 e.printStackTrace();
                 Runtime.getRuntime().halt(1);
             }
@@ -93,7 +93,7 @@ public final class Main {
         }
     }
 
-    /** The plain listeners: the policy's own way in, whatever else a test adds. */
+    /** Returns the plaintext listeners, which the policy uses regardless of any other listeners. */
     private static String bootstrap(List<Properties> nodes) {
         return nodes.stream().flatMap(node -> Arrays.stream(node.getProperty("advertised.listeners").split(",")))
             .filter(listener -> listener.startsWith("PLAINTEXT://"))

@@ -8,7 +8,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.server.policy.AlterConfigPolicy;
 
-/** The same rule for changes: a key that is removed comes with the value null. */
+/** Applies the rule of MinInsyncCreatePolicy to changes. A removed key has the value null. */
 public final class MinInsyncAlterPolicy implements AlterConfigPolicy {
     @Override
     public void configure(Map<String, ?> configs) {

@@ -17,12 +17,12 @@ import org.apache.kafka.controller.QuorumController;
 import scala.Option;
 
 /**
- * Two things about the running nodes that Kafka has no public word for, read by reflection (the version is pinned):
+ * Uses reflection on pinned Kafka versions to read two facts that have no public API:
  * whether the brokers have caught up with the controller, and which controller event is being handled.
  *
  * <p>A broker learns of a write only after it is committed and published, some milliseconds after the controller
- * has handled it. A policy that asks a broker would judge by yesterday's cluster; so it first waits until every broker
- * has seen all that the controller has written.
+ * has handled it. A policy that queries a broker could see stale data, so it first waits until every broker
+ * has applied all of the controller's writes.
  */
 final class Nodes {
     private static final long PATIENCE = TimeUnit.SECONDS.toNanos(20);
@@ -35,7 +35,7 @@ final class Nodes {
     private Nodes() {
     }
 
-    /** Called once, when all nodes run and before anyone may ask. */
+    /** Must be called once, after all nodes have started and before any other method. */
     static void watch(List<KafkaRaftServer> servers) throws ReflectiveOperationException {
         for (KafkaRaftServer server : servers) {
             brokers.add((BrokerServer) ((Option<?>) field(KafkaRaftServer.class, "broker").get(server)).get());
@@ -55,7 +55,7 @@ final class Nodes {
         return currentEvent.get();
     }
 
-    /** Waits until every broker's metadata holds all that the active controller has written. */
+    /** Waits until every broker has applied all writes of the active controller. */
     static void awaitMetadata() {
         long deadline = System.nanoTime() + PATIENCE;
         long wanted = offsets.stream().mapToLong(Nodes::next).max().orElse(0) - 1;

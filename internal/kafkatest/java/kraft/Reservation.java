@@ -9,28 +9,28 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a topic reserves, by the rule that IBM publishes for Event Streams ("Reserved disk usage"). Written again here,
- * from the rule and not from the provider's own code, so that the two can disagree in a test.
+ * A topic's reservation under IBM's published rule for Event Streams ("Reserved disk usage"). It is implemented
+ * independently of the provider's code, so that tests can compare the two.
  *
- * @param bytes the reserved bytes, null when nothing bounds them
+ * @param bytes the reserved bytes, or null if unbounded
  */
 record Reservation(BigInteger bytes) {
     static final Reservation UNBOUNDED = new Reservation(null);
     static final Reservation NOTHING = new Reservation(BigInteger.ZERO);
 
-    /** What one partition of a compacted topic counts, whatever its other settings are. */
+    /** The size of one partition of a compacted topic, regardless of its other settings. */
     private static final BigInteger COMPACTED = BigInteger.valueOf(1L << 30);
 
     boolean unbounded() {
         return bytes == null;
     }
 
-    /** What the topic adds to a total: unbounded topics have no number, so they add nothing. */
+    /** Returns the topic's share of a total, which is zero for an unbounded topic. */
     BigInteger counted() {
         return unbounded() ? BigInteger.ZERO : bytes;
     }
 
-    /** True when going from before to this makes the topic's own reservation larger. */
+    /** Returns whether this reservation is larger than the previous one. */
     boolean raises(Reservation before) {
         if (before.unbounded()) {
             return false;
@@ -39,7 +39,7 @@ record Reservation(BigInteger bytes) {
     }
 
     /**
-     * The reservation of copies partitions (or partition replicas) with these settings, by Kafka's topic-level names.
+     * Returns the reservation of a number of partitions or replicas with these topic-level settings.
      *
      * @throws NumberFormatException when a size is not a number; the broker's own validation reports that better
      */

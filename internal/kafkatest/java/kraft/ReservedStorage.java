@@ -13,7 +13,7 @@ import org.apache.kafka.common.errors.PolicyViolationException;
  * controller is active asks the same policy, so its state is static.
  */
 final class ReservedStorage {
-    /** The settings that decide a reservation; an alter that touches none of them needs no lookup. */
+    /** The settings that affect a reservation. Other changes need no lookup. */
     static final java.util.List<String> KEYS =
         java.util.List.of("cleanup.policy", "retention.bytes", "segment.bytes", "segment.index.bytes");
 
@@ -23,8 +23,8 @@ final class ReservedStorage {
     private static volatile View view = new View(0, Map.of(), Map.of(), Map.of());
 
     /**
-     * What all verdicts of one controller event are based on. One request may create many topics, and the policy is
-     * asked for each before any of them exists; so what was accepted earlier in the event counts as if it did.
+     * The state that all checks of one controller event share. A request may create many topics, and the policy
+     * checks each before any exists, so topics accepted earlier in the event count as existing.
      */
     private record View(long event, Map<String, Lookup.Topic> topics, Map<String, String> defaults,
         Map<String, Reservation> accepted) {
@@ -36,7 +36,7 @@ final class ReservedStorage {
         }
     }
 
-    /** What a platform counts and where it stops. */
+    /** A platform's accounting rule and limit. */
     enum Platform {
         EVENT_STREAMS(90, false), KAFKA(85, true);
 
@@ -61,7 +61,7 @@ final class ReservedStorage {
         capacity = bytes;
     }
 
-    /** What every counted topic reserves now. */
+    /** Returns the current reservation of every counted topic. */
     static Map<String, Reservation> live() {
         Map<String, Reservation> all = new HashMap<>();
         lookup.topics().forEach((name, topic) -> all.put(name, of(topic)));
@@ -72,7 +72,7 @@ final class ReservedStorage {
         return all.values().stream().map(Reservation::counted).reduce(BigInteger.ZERO, BigInteger::add);
     }
 
-    /** Judges a topic that does not exist yet; overrides holds its explicit settings only. */
+    /** Checks a new topic; overrides contains only its explicit settings. */
     static void judgeCreate(String name, int partitions, int replicas, Map<String, String> overrides) {
         if (exempt(name)) {
             return;
@@ -84,7 +84,7 @@ final class ReservedStorage {
         judge(name, now, Reservation.NOTHING, parse(copies, settings));
     }
 
-    /** Judges new settings of a topic; changes holds the changed keys only, null where an override goes away. */
+    /** Checks a settings change; changes contains only the changed keys, with null for a removed override. */
     static void judgeAlter(String name, Map<String, String> changes) {
         if (exempt(name) || KEYS.stream().noneMatch(changes::containsKey)) {
             return;
@@ -104,8 +104,8 @@ final class ReservedStorage {
     }
 
     /**
-     * What this policy would say to more partitions of a topic, if Kafka asked; empty when it would accept. Asked from
-     * outside of any controller event, so it looks at the topics anew.
+     * Returns the reason for rejecting a partition count, or an empty string. Kafka never calls the policy for this.
+     * It runs outside any controller event, so it reads the topics again.
      */
     static String judgePartitions(String name, int partitions) {
         View now = new View(0, lookup.topics(), lookup.defaults(), new HashMap<>());
@@ -165,7 +165,7 @@ final class ReservedStorage {
         return platform.replicasCount ? topic.replicas() : topic.partitions();
     }
 
-    /** Null when the settings are no numbers: the broker refuses those itself, with a better message. */
+    /** Returns null for non-numeric settings, which the broker rejects with a better message. */
     private static Reservation parse(long copies, Map<String, String> settings) {
         try {
             return Reservation.of(copies, settings);

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.server.policy.AlterConfigPolicy;
 
-/** Refuses a change of topic settings that the reserved-storage rule does not allow. */
+/** Rejects settings changes that violate the reserved storage rule. */
 public final class ReservedStorageAlterPolicy implements AlterConfigPolicy {
     @Override
     public void configure(Map<String, ?> configs) {

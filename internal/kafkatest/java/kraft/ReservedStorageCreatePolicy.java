@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
 
-/** Refuses a create that the reserved-storage rule does not allow. */
+/** Rejects new topics that violate the reserved storage rule. */
 public final class ReservedStorageCreatePolicy implements CreateTopicPolicy {
     @Override
     public void configure(Map<String, ?> configs) {

@@ -3,7 +3,7 @@
 Copyright (c) The terraform-provider-kafkastorage Authors
 SPDX-License-Identifier: MPL-2.0
 
-What real_java.go has Maven fetch; kafka.version and tier.classifier come from there.
+The jars of a KRaft cluster. real_java.go sets kafka.version and tier.classifier.
 -->
 <project>
   <modelVersion>4.0.0</modelVersion>
