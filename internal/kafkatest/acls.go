@@ -10,52 +10,140 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/twmb/franz-go/pkg/sasl/plain"
+	"github.com/twmb/franz-go/pkg/sasl/scram"
 )
 
-// ACLs lists the ACLs of a cluster, each with Kafka's own words: "User:app * ALLOW READ TOPIC LITERAL orders".
+// Auditor reads the ACLs, credentials and quotas of a cluster independently of the provider's code.
+type Auditor struct {
+	tb      testing.TB
+	servers []string
+	client  *kgo.Client
+}
+
+// NewAuditor connects to a listener without authentication.
+func NewAuditor(tb testing.TB, bootstrap string) *Auditor {
+	tb.Helper()
+	servers := strings.Split(bootstrap, ",")
+	return &Auditor{tb, servers, newClient(tb, servers)}
+}
+
+// NewSASLAuditor connects to a SASL listener as [UserRoot].
+func NewSASLAuditor(tb testing.TB, bootstrap string) *Auditor {
+	tb.Helper()
+	servers, root := strings.Split(bootstrap, ","), plain.Auth{User: UserRoot, Pass: Password(UserRoot)}
+	return &Auditor{tb, servers, newClient(tb, servers, kgo.SASL(root.AsMechanism()))}
+}
+
+// ACLs returns all ACLs, sorted and formatted like "User:app * ALLOW READ TOPIC LITERAL orders".
+func (a *Auditor) ACLs() []string {
+	a.tb.Helper()
+	acls, err := listACLs(a.tb.Context(), a.client)
+	a.check(err)
+	return acls
+}
+
+// ACLs is [Auditor.ACLs] over a temporary connection.
 func ACLs(ctx context.Context, bootstrap string) ([]string, error) {
 	client, err := kgo.NewClient(kgo.SeedBrokers(strings.Split(bootstrap, ",")...))
 	if err != nil {
 		return nil, err
 	}
 	defer client.Close()
+	return listACLs(ctx, client)
+}
+
+func listACLs(ctx context.Context, client *kgo.Client) ([]string, error) {
 	request := kmsg.NewPtrDescribeACLsRequest()
 	request.ResourceType, request.ResourcePatternType = kmsg.ACLResourceTypeAny, kmsg.ACLResourcePatternTypeAny
 	request.Operation, request.PermissionType = kmsg.ACLOperationAny, kmsg.ACLPermissionTypeAny
-	answer, err := request.RequestWith(ctx, client)
+	response, err := request.RequestWith(ctx, client)
 	if err != nil {
 		return nil, err
 	}
-	acls := []string{}
-	for _, of := range answer.Resources {
-		for _, acl := range of.ACLs {
+
+	var acls []string
+	for _, resource := range response.Resources {
+		for _, acl := range resource.ACLs {
 			acls = append(acls, fmt.Sprintf("%s %s %v %v %v %v %s", acl.Principal, acl.Host, acl.PermissionType,
-				acl.Operation, of.ResourceType, of.ResourcePatternType, of.ResourceName))
+				acl.Operation, resource.ResourceType, resource.ResourcePatternType, resource.ResourceName))
 		}
 	}
 	slices.Sort(acls)
-	return acls, nil
+	return acls, kerr.ErrorForCode(response.ErrorCode)
 }
 
-// Allowed lists what a user may do with each topic, in the cluster's own opinion.
+// Credentials returns all SCRAM credentials, sorted and formatted like "orders SCRAM-SHA-512 4096".
+func (a *Auditor) Credentials() []string {
+	a.tb.Helper()
+	users, err := kadm.NewClient(a.client).DescribeUserSCRAMs(a.tb.Context())
+	a.check(err)
+
+	var credentials []string
+	for name, user := range users {
+		for _, info := range user.CredInfos {
+			credentials = append(credentials, fmt.Sprintf("%s %v %d", name, info.Mechanism, info.Iterations))
+		}
+	}
+	slices.Sort(credentials)
+	return credentials
+}
+
+// Quotas returns all rates, sorted and formatted like "{user=orders} producer_byte_rate 1000".
+func (a *Auditor) Quotas() []string {
+	a.tb.Helper()
+	quotas, err := kadm.NewClient(a.client).DescribeClientQuotas(a.tb.Context(), false, nil)
+	a.check(err)
+
+	var rates []string
+	for _, quota := range quotas {
+		for _, rate := range quota.Values {
+			rates = append(rates, fmt.Sprintf("%v %s %v", quota.Entity, rate.Key, rate.Value))
+		}
+	}
+	slices.Sort(rates)
+	return rates
+}
+
+// Authenticates reports whether the listener accepts a SCRAM-SHA-512 password.
+func (a *Auditor) Authenticates(user, password string) bool {
+	a.tb.Helper()
+	mechanism := scram.Auth{User: user, Pass: password}.AsSha512Mechanism()
+	client, err := kgo.NewClient(kgo.SeedBrokers(a.servers[0]), kgo.SASL(mechanism))
+	a.check(err)
+	defer client.Close()
+
+	_, err = client.SeedBrokers()[0].Request(a.tb.Context(), kmsg.NewPtrMetadataRequest())
+	return err == nil
+}
+
+func (a *Auditor) check(err error) {
+	a.tb.Helper()
+	if err != nil {
+		a.tb.Fatalf("kafkatest: %v", err)
+	}
+}
+
+// Allowed returns a user's authorized operations on each topic, as reported by the broker.
 func (r *Real) Allowed(tb testing.TB, user string, topics ...string) map[string][]string {
 	tb.Helper()
-	login := plain.Auth{User: user, Pass: Password(user)}.AsMechanism()
-	client := newClient(tb, []string{r.Security(tb).Address(ListenerSASL)}, kgo.SASL(login))
+	mechanism := plain.Auth{User: user, Pass: Password(user)}.AsMechanism()
+	client := newClient(tb, []string{r.Security(tb).Address(ListenerSASL)}, kgo.SASL(mechanism))
 	request := kmsg.NewPtrMetadataRequest()
 	request.IncludeTopicAuthorizedOperations = true
 	for _, topic := range topics {
 		request.Topics = append(request.Topics, kmsg.MetadataRequestTopic{Topic: &topic})
 	}
-	answer, err := request.RequestWith(tb.Context(), client)
+	response, err := request.RequestWith(tb.Context(), client)
 	if err != nil {
 		tb.Fatalf("kafkatest: metadata: %v", err)
 	}
 	allowed := map[string][]string{}
-	for _, topic := range answer.Topics {
+	for _, topic := range response.Topics {
 		for code := kmsg.ACLOperationRead; topic.ErrorCode == 0 && code <= kmsg.ACLOperationAlterConfigs; code++ {
 			if topic.AuthorizedOperations&(1<<code) != 0 {
 				allowed[*topic.Topic] = append(allowed[*topic.Topic], strings.ToLower(code.String()))

@@ -224,3 +224,34 @@ func (w *Workspace) ConvergeWithWarnings(configuration string) {
 	w.Apply(Success)
 	w.Plan(NoChanges)
 }
+
+// ApplyConfig replaces the configuration and applies it successfully.
+func (w *Workspace) ApplyConfig(configuration string, flags ...string) Result {
+	w.T.Helper()
+	w.Write(configuration)
+	return w.Apply(Success, flags...)
+}
+
+// ExpectPlan plans a changed configuration and asserts that the output contains the texts. The plan must fail if the
+// first text starts with "Error: ". Without texts, it must have no warnings.
+func (w *Workspace) ExpectPlan(configuration string, texts ...string) Result {
+	w.T.Helper()
+	if len(texts) > 0 && strings.HasPrefix(texts[0], "Error: ") {
+		return w.ExpectError(configuration, strings.TrimPrefix(texts[0], "Error: "), texts[1:]...)
+	}
+
+	w.Write(configuration)
+	got := w.Plan(Changes)
+	got.Contains(w.T, texts...)
+	if len(texts) == 0 {
+		got.Omits(w.T, "Warning")
+	}
+	return got
+}
+
+// For returns the same workspace for use in a sequential subtest.
+func (w *Workspace) For(t *testing.T) *Workspace {
+	shared := *w
+	shared.T = t
+	return &shared
+}
