@@ -1,179 +1,131 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package access knows what Kafka's ACLs mean: how they are written, whom they let do what, and what is wrong with one.
+// Package access models Kafka ACLs: their notation, the permissions that result from them, and the checks of a change.
 package access
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 )
 
-// Type is a kind of resource, named as the attribute of kafkastorage_access that lists its names.
+// Type is a Kafka resource type. Its value is the name of the corresponding attribute of kafkastorage_access.
 type Type string
 
-// The types of resources.
+// The resource types.
 const (
 	Topics           Type = "topics"
 	Groups           Type = "groups"
 	TransactionalIDs Type = "transactional_ids"
 	DelegationTokens Type = "delegation_tokens"
 	Users            Type = "users"
-	Cluster          Type = "cluster" // its ACLs have no name
+	Cluster          Type = "cluster"
 )
 
-// What ACLs use for "all".
+// The wildcards of an ACL.
 const (
 	AnyPrincipal = "User:*"
-	Wildcard     = "*"   // any host, or any name
-	OperationAll = "all" // operations
+	Wildcard     = "*" // any host or resource name
+	OperationAll = "all"
 )
 
-// Identity is whom ACLs are about, and whether they allow or deny.
+// Identity is what the ACLs of one kafkastorage_access have in common.
 type Identity struct {
-	Principal string // such as "User:billing"
-	Host      string // an address, or [Anything]
-	Deny      bool
+	Principal string `json:"principal"`
+	Host      string `json:"host"` // an IP address, a CIDR range or [Wildcard]
+	Deny      bool   `json:"deny"`
 }
 
-// ACL is one entry of Kafka's.
+// ACL is one ACL binding. Its JSON form is stored in Terraform states.
 type ACL struct {
 	Identity
-	Type      Type
-	Operation string // Kafka's name in lower case
-	Name      string // empty for the [Cluster]
-	Prefixed  bool   // the name stands for all that begin with it
+	Pattern
+	Operation string `json:"operation"` // Kafka's name in lower case, such as describe_configs
+}
+
+// String formats the ACL for messages: "allow User:billing from *: read topics orders.*".
+func (a ACL) String() string {
+	permission := "allow"
+	if a.Deny {
+		permission = "deny"
+	}
+	return fmt.Sprintf("%s %s from %s: %s %s", permission, a.Principal, a.Host, a.Operation, a.Pattern)
 }
 
 // Set is a set of ACLs.
 type Set map[ACL]bool
 
-// Difference returns the ACLs that are not in another set.
-func (s Set) Difference(other Set) Set {
-	return s.only(func(acl ACL) bool { return !other[acl] })
+// NewSet returns the set of the given ACLs.
+func NewSet(acls ...ACL) Set {
+	set := make(Set, len(acls))
+	for _, acl := range acls {
+		set[acl] = true
+	}
+	return set
 }
 
-// In returns the ACLs that a cluster has.
-func (s Set) In(all All) Set {
-	return s.only(func(acl ACL) bool { return all[acl.Identity][acl] })
-}
-
-// Union returns the ACLs of both sets.
+// Union returns the ACLs that are in either set.
 func (s Set) Union(other Set) Set {
-	both := make(Set, len(s)+len(other))
-	maps.Copy(both, s)
-	maps.Copy(both, other)
-	return both
+	union := make(Set, len(s)+len(other))
+	maps.Copy(union, s)
+	maps.Copy(union, other)
+	return union
 }
 
-// OfType returns the ACLs on one type of resources.
+// Difference returns the ACLs that are not in the other set.
+func (s Set) Difference(other Set) Set {
+	return s.Filter(func(acl ACL) bool { return !other[acl] })
+}
+
+// OfType returns the ACLs on one resource type.
 func (s Set) OfType(kind Type) Set {
-	return s.only(func(acl ACL) bool { return acl.Type == kind })
+	return s.Filter(func(acl ACL) bool { return acl.Type == kind })
 }
 
-// Covering returns the ACLs that are about the resource of a type and name.
-func (s Set) Covering(kind Type, name string) Set {
-	return s.only(func(acl ACL) bool { return acl.covers(kind, name) })
-}
-
-func (s Set) only(wanted func(ACL) bool) Set {
-	some := Set{}
+// Filter returns the ACLs for which keep is true.
+func (s Set) Filter(keep func(ACL) bool) Set {
+	kept := Set{}
 	for acl := range s {
-		if wanted(acl) {
-			some[acl] = true
+		if keep(acl) {
+			kept[acl] = true
 		}
 	}
-	return some
+	return kept
 }
 
-// All are the ACLs of a cluster, by identity. It never changes.
-type All map[Identity]Set
-
-// Covering returns the ACLs that are about the resource of a type and name.
-func (a All) Covering(kind Type, name string) Set {
-	covering := Set{}
-	for _, acls := range a {
-		maps.Copy(covering, acls.Covering(kind, name))
+// Identities returns the distinct identities of the ACLs, in no particular order.
+func (s Set) Identities() []Identity {
+	identities := map[Identity]bool{}
+	for acl := range s {
+		identities[acl.Identity] = true
 	}
-	return covering
+	return slices.Collect(maps.Keys(identities))
 }
 
-// Sorted lists the ACLs, always in the same order.
+// Sorted returns the ACLs in a stable order, with allow ACLs before deny ACLs.
 func (s Set) Sorted() []ACL {
-	return slices.SortedFunc(maps.Keys(s), func(a, b ACL) int { return strings.Compare(a.String(), b.String()) })
-}
-
-// String is how messages name an ACL: "allow User:billing from *: read topics orders.*".
-func (a ACL) String() string {
-	verb := "allow"
-	if a.Deny {
-		verb = "deny"
-	}
-	text := fmt.Sprintf("%s %s from %s: %s %s %s", verb, a.Principal, a.Host, a.Operation, a.Type, a.Text())
-	return strings.TrimSpace(text)
-}
-
-// Text is the name as a configuration has it. A star at the end makes a prefix of what comes before it. Before such a
-// star, one backslash more makes it a part of the name, and the name's own backslashes are doubled.
-func (a ACL) Text() string {
-	switch {
-	case a.Name == Wildcard && !a.Prefixed:
-		return Wildcard
-	case a.Prefixed:
-		return a.Name + trailingBackslashes(a.Name) + "*"
-	}
-	before, isStar := strings.CutSuffix(a.Name, "*")
-	if !isStar {
-		return a.Name
-	}
-	return before + trailingBackslashes(before) + `\*`
-}
-
-// ParseName reads what [ACL.Text] writes.
-func ParseName(text string) (name string, prefixed bool) {
-	before, isStar := strings.CutSuffix(text, "*")
-	if !isStar || before == "" {
-		return text, false
-	}
-	escapes := len(trailingBackslashes(before))
-	name = before[:len(before)-(escapes+1)/2]
-	if escapes%2 == 1 {
-		return name + "*", false
-	}
-	return name, true
-}
-
-func trailingBackslashes(text string) string { return text[len(strings.TrimRight(text, `\`)):] }
-
-// covers says whether an ACL is about the resource of a type and name.
-func (a ACL) covers(kind Type, name string) bool {
-	switch {
-	case a.Type != kind:
-		return false
-	case a.Prefixed:
-		return strings.HasPrefix(name, a.Name)
-	}
-	return a.Name == name || a.Name == Wildcard
-}
-
-// Uncovered returns those names that no ACL is about.
-func (a All) Uncovered(kind Type, names []string) []string {
-	covered := map[ACL]bool{} // by name alone
-	for _, acls := range a {
-		for acl := range acls {
-			if acl.Type == kind {
-				covered[ACL{Name: acl.Name, Prefixed: acl.Prefixed}] = true
-			}
+	return slices.SortedFunc(maps.Keys(s), func(a, b ACL) int {
+		switch {
+		case !a.Deny && b.Deny:
+			return -1
+		case a.Deny && !b.Deny:
+			return 1
 		}
-	}
-	return slices.DeleteFunc(slices.Clone(names), func(name string) bool {
-		for i := range name {
-			if covered[ACL{Name: name[:i], Prefixed: true}] {
-				return true
-			}
-		}
-		return covered[ACL{Name: name, Prefixed: true}] || covered[ACL{Name: name}] || covered[ACL{Name: Wildcard}]
+		return cmp.Or(
+			strings.Compare(a.Principal, b.Principal), strings.Compare(a.Host, b.Host),
+			strings.Compare(a.Operation, b.Operation), comparePatterns(a.Pattern, b.Pattern),
+		)
 	})
+}
+
+// patterns returns the distinct resource patterns of the ACLs, sorted.
+func (s Set) patterns() []Pattern {
+	patterns := map[Pattern]bool{}
+	for acl := range s {
+		patterns[acl.Pattern] = true
+	}
+	return slices.SortedFunc(maps.Keys(patterns), comparePatterns)
 }

@@ -11,15 +11,15 @@ import (
 	"testing"
 )
 
-// Kafka takes names and prefixes that end in a star or in backslashes. Each has one spelling.
-func TestText_HasOneSpellingForEachName(t *testing.T) {
+// Kafka accepts names and prefixes that end in an asterisk or a backslash.
+func TestPattern_RoundTrips(t *testing.T) {
 	for _, test := range []struct {
 		text, name string
 		prefixed   bool
 	}{
 		{`orders`, `orders`, false},
 		{`orders.*`, `orders.`, true},
-		{`*`, `*`, false}, // Kafka's "all"
+		{`*`, `*`, false}, // the wildcard
 		{`**`, `*`, true},
 		{`g\*`, `g*`, false},
 		{`g\\*`, `g\`, true},
@@ -27,32 +27,33 @@ func TestText_HasOneSpellingForEachName(t *testing.T) {
 		{`g\`, `g\`, false},
 		{`a*b`, `a*b`, false},
 	} {
-		name, prefixed := ParseName(test.text)
-		if name != test.name || prefixed != test.prefixed {
-			t.Errorf("%s is %q, prefix: %t", test.text, name, prefixed)
+		if got := ParsePattern(Groups, test.text); got != (Pattern{Groups, test.name, test.prefixed}) {
+			t.Errorf("%s is parsed as %#v", test.text, got)
 		}
 	}
+
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 2000 {
-		acl := ACL{Name: "g", Prefixed: random.IntN(2) == 0}
+		pattern := Pattern{Type: Groups, Name: "g", Prefixed: random.IntN(2) == 0}
 		for range random.IntN(4) {
-			acl.Name += string(`\*x`[random.IntN(3)])
+			pattern.Name += string(`\*x`[random.IntN(3)])
 		}
-		if name, prefixed := ParseName(acl.Text()); name != acl.Name || prefixed != acl.Prefixed {
-			t.Fatalf("%q, prefix: %t, is written as %q and read as %q, prefix: %t",
-				acl.Name, acl.Prefixed, acl.Text(), name, prefixed)
+		if got := ParsePattern(Groups, pattern.Text()); got != pattern {
+			t.Fatalf("%#v is written as %q and parsed as %#v", pattern, pattern.Text(), got)
 		}
 	}
+
 	if len(CheckName(Topics, `\*`)) != 1 || len(CheckName(Topics, "")) != 1 {
 		t.Error("a second spelling of \"*\", or no name, is accepted")
 	}
 }
 
-func TestCheck_RefusesWhatMatchesNobody(t *testing.T) {
-	for _, test := range []struct{ principal, host, cure string }{
+func TestCheck_RejectsInvalidSyntax(t *testing.T) {
+	for _, test := range []struct{ principal, host, fix string }{
 		{"User:a", "*", ""},
 		{"User:CN=a:b,O=x", "::1", ""},
-		{"Team:a", "10.0.0.0/8", ""}, // a broker's own type
+		{"Team:a", "10.0.0.0/8", ""}, // a custom principal type
+		{" User:alice", "*", `"User:alice"`},
 		{"a", "*", `"User:a"`},
 		{"CN=a:b", "*", `"User:CN=a:b"`},
 		{"user:a", "*", `"User:a"`},
@@ -60,36 +61,22 @@ func TestCheck_RefusesWhatMatchesNobody(t *testing.T) {
 		{"User:a", "localhost", "IP address"},
 	} {
 		problems := fmt.Sprint(CheckPrincipal(test.principal), CheckHost(test.host))
-		if !strings.Contains(problems, test.cure) || (problems == "[] []") != (test.cure == "") {
+		if !strings.Contains(problems, test.fix) || (problems == "[] []") != (test.fix == "") {
 			t.Errorf("%+v: %s", test, problems)
 		}
 	}
-	for operation, cure := range map[string]string{
+	for operation, fix := range map[string]string{
 		"read": "", "Read": `"read"`, "DescribeConfigs": `"describe_configs"`, "ALTER-CONFIGS": `"alter_configs"`,
-		"any": "all, alter", "idempotent_write": "", // Kafka accepts it for topics: see CheckMeaning
+		"any": "all, alter", "idempotent_write": "", // Kafka accepts it for topics: see CheckNew
 	} {
 		problems := fmt.Sprint(CheckOperation(Topics, operation))
-		if !strings.Contains(problems, cure) || (problems == "[]") != (cure == "") {
+		if !strings.Contains(problems, fix) || (problems == "[]") != (fix == "") {
 			t.Errorf("%s: %s", operation, problems)
 		}
 	}
 }
 
-// Kafka takes every spelling of an address, and finds a client by one of them only.
-func TestCheckMeaning_WantsHostsAsKafkaWritesThem(t *testing.T) {
-	for host, cure := range map[string]string{
-		"*": "", "0.0.0.0": "", "10.0.100.1": "", "2001:db8::/32": "", "2001:db8:0:0:0:0:0:100": "",
-		"::1": `"0:0:0:0:0:0:0:1"`, "2001:0DB8::A0": `"2001:db8:0:0:0:0:0:a0"`, "::ffff:10.0.0.1": `"10.0.0.1"`,
-	} {
-		acl := ACL{Identity: Identity{Host: host}, Type: Topics, Operation: OperationAll}
-		problems := fmt.Sprint(CheckMeaning(Set{acl: true}))
-		if !strings.Contains(problems, cure) || (problems == "[]") != (cure == "") {
-			t.Errorf("%s: %s", host, problems)
-		}
-	}
-}
-
-// randomSet makes ACLs that cover one topic.
+// randomSet returns random ACLs on one topic.
 func randomSet(random *rand.Rand) Set {
 	one := func(of ...string) string { return of[random.IntN(len(of))] }
 	acls := Set{}
@@ -99,21 +86,21 @@ func randomSet(random *rand.Rand) Set {
 				Principal: one(AnyPrincipal, "User:a", "User:b"), Deny: random.IntN(3) == 0,
 				Host: one("*", "*", "10.0.0.1", "10.0.0.0/24", "10.0.0.0/8", "::1"),
 			},
-			Type: Topics, Operation: one("all", "read", "write", "describe", "alter_configs"), Name: "t",
+			Pattern:   Pattern{Type: Topics, Name: "t"},
+			Operation: one("all", "read", "write", "describe", "alter_configs"),
 		}] = true
 	}
 	return acls
 }
 
-// The entries say for every client what the ACLs say.
-func TestWho_SaysWhatTheACLsSay(t *testing.T) {
+func TestPermissions_AgreeWithAllows(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 4))
 	for range 3000 {
 		acls := randomSet(random)
 		entries := acls.Permissions(Topics)
 		for _, principal := range []string{"User:a", "User:c"} {
 			for _, host := range []string{"10.0.0.1", "10.0.0.2", "10.1.0.1", "::1", "::2"} {
-				shown := find(entries, principal, host)
+				shown := operationsOf(entries, principal, host)
 				for _, operation := range supportedOperations[Topics] {
 					if acls.Allows(principal, host, operation) != slices.Contains(shown, operation) {
 						t.Fatalf("%s from %s, %s: %v\n%v", principal, host, operation, entries, acls.Sorted())

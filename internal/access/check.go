@@ -12,10 +12,11 @@ import (
 	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// supportedOperations are the operations that Kafka asks for, by the type of resource (AclEntry.supportedOperations, Kafka 4.4).
-// It accepts the others too, and they have no effect.
+// supportedOperations are the operations that Kafka checks for each resource type (AclEntry.supportedOperations,
+// Kafka 4.4). It stores ACLs with other operations too, but they have no effect.
 var supportedOperations = map[Type][]string{
 	Topics: {
 		"alter", "alter_configs", "create", "delete", "describe", "describe_configs", "read", "write",
@@ -29,93 +30,142 @@ var supportedOperations = map[Type][]string{
 	},
 }
 
-// Operations lists what can be allowed on a type of resource.
+var (
+	allOperations  = append(slices.Concat(slices.Collect(maps.Values(supportedOperations))...), OperationAll)
+	wordSeparators = strings.NewReplacer("_", "", "-", "", " ", "")
+	leadingZeros   = regexp.MustCompile(`\b0+(\w)`)
+)
+
+const (
+	titleOperation = "Invalid operation"
+	titleName      = "Invalid resource name"
+	titleHost      = "Invalid host"
+)
+
+// Operations returns the operations that have an effect on a resource type.
 func Operations(kind Type) []string {
 	return append([]string{OperationAll}, supportedOperations[kind]...)
 }
 
-// CheckOperation refuses what is no operation of Kafka's, or is written in another way.
-func CheckOperation(kind Type, operation string) []problem.Problem {
-	all := slices.Concat(slices.Collect(maps.Values(supportedOperations))...)
-	plain := func(name string) string {
-		return strings.NewReplacer("_", "", "-", "", " ", "").Replace(strings.ToLower(name))
-	}
-	for _, known := range append(all, OperationAll) {
-		if known == operation {
-			return nil
-		} else if plain(known) == plain(operation) {
-			return []problem.Problem{problem.Errorf(string(kind), titleOperation,
-				"Write %q instead of %q.", known, operation)}
+// ParseOperation converts any common spelling of an operation, such as DescribeConfigs, to the provider's.
+func ParseOperation(text string) (operation string, ok bool) {
+	folded := wordSeparators.Replace(strings.ToLower(text))
+	for _, operation := range allOperations {
+		if wordSeparators.Replace(operation) == folded {
+			return operation, true
 		}
+	}
+	return "", false
+}
+
+// CheckOperation rejects unknown operations and alternative spellings.
+func CheckOperation(kind Type, text string) []problem.Problem {
+	if slices.Contains(allOperations, text) {
+		return nil
+	}
+	if operation, ok := ParseOperation(text); ok {
+		return []problem.Problem{problem.Errorf(string(kind), titleOperation, "Use %q instead of %q.", operation, text)}
 	}
 	return []problem.Problem{problem.Errorf(string(kind), titleOperation,
-		"%q is no operation. For %s there are: %s.", operation, kind, strings.Join(Operations(kind), ", "))}
+		"%q is not a Kafka operation. Valid operations for %s: %s.", text, kind, strings.Join(Operations(kind), ", "))}
 }
 
-const titleOperation = "Invalid operation"
-
-// CheckPrincipal refuses what Kafka would refuse, or find in no client.
+// CheckPrincipal rejects a principal that is not of the form Type:name. Custom principal types are valid.
 func CheckPrincipal(principal string) []problem.Problem {
-	kind, name, typed := strings.Cut(principal, ":")
-	switch {
-	case !typed || strings.ContainsAny(kind, "=, "): // a colon inside a distinguished name
-		name = principal
-	case name != "" && (kind == "User" || !strings.EqualFold(kind, "User")): // brokers can have types of their own
+	kind, name, hasType := strings.Cut(principal, ":")
+	hasType = hasType && !strings.ContainsAny(kind, "=, ") // otherwise the colon is part of a distinguished name
+	if hasType && name != "" && (kind == "User" || !strings.EqualFold(kind, "User")) {
 		return nil
+	}
+
+	if !hasType {
+		name = principal
 	}
 	return []problem.Problem{problem.Errorf("principal", "Invalid principal",
-		"Write %q instead of %q.", "User:"+cmp.Or(name, "NAME"), principal)}
+		"Use %q instead of %q.", "User:"+cmp.Or(likelyUser(name), "NAME"), principal)}
 }
 
-// CheckHost refuses what is no address.
+// CheckHost rejects a host that is not an IP address, a CIDR range or the wildcard.
 func CheckHost(host string) []problem.Problem {
-	_, noAddress := netip.ParseAddr(host)
-	_, noRange := netip.ParsePrefix(host)
-	if host == Wildcard || noAddress == nil || noRange == nil {
+	if host == Wildcard || addressRange(host).IsValid() {
 		return nil
 	}
-	return []problem.Problem{problem.Errorf("host", "Invalid host",
-		"%q: write the client's IP address. Kafka resolves no names, so this would match nobody.", host)}
+	return []problem.Problem{problem.Errorf("host", titleHost,
+		"Use the client's IP address instead of %q. Kafka does not resolve host names in ACLs.", host)}
 }
 
-// CheckName refuses a name that Kafka would refuse, or that has another spelling: two would look like a change.
+// CheckName rejects an empty name, and a second spelling of a pattern, which would cause a permanent diff.
 func CheckName(kind Type, text string) []problem.Problem {
-	name, prefixed := ParseName(text)
-	if spelled := (ACL{Type: kind, Name: name, Prefixed: prefixed}).Text(); text == "" {
+	if text == "" {
 		return []problem.Problem{problem.Errorf(string(kind), titleName,
-			"A name is empty. \"*\" stands for all names.")}
-	} else if spelled != text {
-		return []problem.Problem{problem.Errorf(string(kind), titleName, "Write %q instead of %q.", spelled, text)}
+			`A name must not be empty. Use "*" to match all names.`)}
+	}
+	if canonical := ParsePattern(kind, text).Text(); canonical != text {
+		return []problem.Problem{problem.Errorf(string(kind), titleName, "Use %q instead of %q.", canonical, text)}
 	}
 	return nil
 }
 
-const titleName = "Invalid name"
+// CheckNew rejects the first ACL that could never take effect, and warns about names that look mistyped. Kafka stores
+// such ACLs, so pass only new ones: existing ACLs must remain importable.
+func CheckNew(acls Set, version topicconfig.Version) []problem.Problem {
+	for _, acl := range acls.Sorted() {
+		if problems := slices.Concat(checkCanMatch(acl), checkVersion(acl, version)); len(problems) > 0 {
+			return problems[:1]
+		}
+	}
 
-// CheckMeaning refuses to add ACLs that have no effect. Those that exist are left alone.
-func CheckMeaning(added Set) []problem.Problem {
-	for _, acl := range added.Sorted() {
-		if !slices.Contains(Operations(acl.Type), acl.Operation) {
-			return []problem.Problem{problem.Errorf(string(acl.Type), "Operation has no effect",
-				"%q means nothing for %s. Use one of: %s.",
-				acl.Operation, acl.Type, strings.Join(Operations(acl.Type), ", "))}
-		}
-		if host := asKafkaWrites(acl.Host); host != acl.Host {
-			return []problem.Problem{problem.Errorf("host", "Invalid host",
-				"Write %q instead of %q. Kafka compares the text, so this would match nobody.", host, acl.Host)}
-		}
+	var warnings []problem.Problem
+	for _, pattern := range acls.patterns() {
+		warnings = append(warnings, checkNameSpelling(pattern)...)
+	}
+	return warnings
+}
+
+func checkCanMatch(acl ACL) []problem.Problem {
+	if operations := Operations(acl.Type); !slices.Contains(operations, acl.Operation) {
+		return []problem.Problem{problem.Errorf(string(acl.Type), "Operation has no effect",
+			"%q does not apply to %s. Use one of: %s.", acl.Operation, acl.Type, strings.Join(operations, ", "))}
+	}
+	if host := canonicalHost(acl.Host); host != acl.Host {
+		return []problem.Problem{problem.Errorf("host", titleHost,
+			"Use %q instead of %q. Kafka compares hosts as strings, so this ACL would never match.", host, acl.Host)}
+	}
+
+	// "." and ".." are not valid topic names, but they are valid prefixes.
+	if acl.Type != Topics || acl.isWildcard() || acl.Prefixed && (acl.Name == "." || acl.Name == "..") {
+		return nil
+	}
+	if err := topicconfig.CheckName(acl.Name); err != nil {
+		return []problem.Problem{problem.Errorf(string(Topics), "ACL cannot match any topic",
+			"No topic name matches %q: %v.\nList each topic separately. %s", acl.Text(), err, wildcardHint)}
 	}
 	return nil
 }
 
-// asKafkaWrites is an address as InetAddress.getHostAddress has it (StandardAuthorizerData.findResult, Kafka 4.4): IPv6
-// with all of its eight groups.
-func asKafkaWrites(host string) string {
+func checkVersion(acl ACL, version topicconfig.Version) []problem.Problem {
+	const title = "ACL requires a newer Kafka version"
+	switch {
+	case acl.Type == Users && version.Before(3, 3): // KIP-373
+		return []problem.Problem{problem.Errorf(string(Users), title,
+			"ACLs on users require Kafka 3.3 or later, but the cluster runs %s. Remove the users argument.", version)}
+	case acl.Operation == "two_phase_commit" && version.Before(4, 1): // KIP-939
+		return []problem.Problem{problem.Errorf(string(acl.Type), title,
+			"two_phase_commit requires Kafka 4.1 or later, but the cluster runs %s. Remove the operation.", version)}
+	case strings.Contains(acl.Host, "/") && version.Before(4, 4):
+		return []problem.Problem{problem.Errorf("host", title,
+			"CIDR ranges require Kafka 4.4 or later. The cluster runs %s, where %q would never match. Use one "+
+				"resource for each IP address.", version, acl.Host)}
+	}
+	return nil
+}
+
+// canonicalHost formats an address like Java's InetAddress.getHostAddress, which writes all eight groups of an IPv6
+// address (StandardAuthorizerData.findResult, Kafka 4.4).
+func canonicalHost(host string) string {
 	address, err := netip.ParseAddr(host)
 	if err != nil {
 		return host
 	}
 	return leadingZeros.ReplaceAllString(address.Unmap().StringExpanded(), "$1")
 }
-
-var leadingZeros = regexp.MustCompile(`\b0+(\w)`)

@@ -67,7 +67,6 @@ type Client struct {
 	snapshot     once[*Snapshot]
 	seesAll      once[bool]
 	seesPrefix   once[bool]
-	mayAlter     once[bool]
 	capabilities once[Capabilities]
 	moves        once[map[string][]Move]
 	elsewhere    once[map[string]string]

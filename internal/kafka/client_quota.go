@@ -4,128 +4,177 @@
 package kafka
 
 import (
+	"cmp"
 	"context"
-	"slices"
 	"strings"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// DefaultEntity is the name that stands for all whom no quota names. A user who is really called so cannot be named.
+// DefaultEntity selects the default quota of an entity type. An entity with this literal name cannot be managed.
 const DefaultEntity = "<default>"
 
-// QuotaEntity is whom a client quota binds: a user, a client id, or an address, in this order. "" is none. A user and a
-// client id together are this client of this user.
-type QuotaEntity [3]string
+// The entity types of KIP-546 and KIP-612.
+const (
+	entityUser     = "user"
+	entityClientID = "client-id"
+	entityIP       = "ip"
+)
 
-// quotaParts are what requests call them.
-var quotaParts = []string{"user", "client-id", "ip"}
+// QuotaEntity selects the clients that a quota applies to. Unused components are empty.
+type QuotaEntity struct {
+	User     string `json:"user"`
+	ClientID string `json:"client_id"`
+	IP       string `json:"ip"`
+}
 
-// String names the entity in messages: "user orders, client-id app".
+// quotaComponent is one component of an entity. A nil name selects the default.
+type quotaComponent = kmsg.AlterClientQuotasRequestEntryEntity
+
+func (e QuotaEntity) components() []quotaComponent {
+	var components []quotaComponent
+	add := func(kind, name string) {
+		switch name {
+		case "":
+		case DefaultEntity:
+			components = append(components, quotaComponent{Type: kind})
+		default:
+			components = append(components, quotaComponent{Type: kind, Name: &name})
+		}
+	}
+
+	add(entityUser, e.User)
+	add(entityClientID, e.ClientID)
+	add(entityIP, e.IP)
+	return components
+}
+
+// String formats the entity for messages: "user orders, client-id app".
 func (e QuotaEntity) String() string {
-	var names []string
-	for i, name := range e {
-		if name != "" {
-			names = append(names, quotaParts[i]+" "+name)
+	var parts []string
+	for _, component := range e.components() {
+		parts = append(parts, component.Type+" "+nameOrDefault(component.Name))
+	}
+	return strings.Join(parts, ", ")
+}
+
+func nameOrDefault(name *string) string {
+	if name == nil {
+		return DefaultEntity
+	}
+	return *name
+}
+
+// parseQuotaEntity fails for entity types that Apache Kafka does not have, such as Redpanda's client-id-prefix.
+func parseQuotaEntity(components []kmsg.DescribeClientQuotasResponseEntryEntity) (entity QuotaEntity, ok bool) {
+	for _, component := range components {
+		switch name := nameOrDefault(component.Name); component.Type {
+		case entityUser:
+			entity.User = name
+		case entityClientID:
+			entity.ClientID = name
+		case entityIP:
+			entity.IP = name
+		default:
+			return QuotaEntity{}, false
 		}
 	}
-	return strings.Join(names, ", ")
+	return entity, true
 }
 
-// named is a name in a request, which has none for [EveryoneElse].
-func named(name string) *string {
-	if name == DefaultEntity {
-		return nil
-	}
-	return &name
+// QuotaKey identifies one rate of an entity. Its JSON form is stored in Terraform states.
+type QuotaKey struct {
+	Entity QuotaEntity `json:"entity"`
+	Rate   string      `json:"rate"` // such as producer_byte_rate
 }
 
-// ClientQuotas are what limits clients at each broker: rates by Kafka's names of them, such as producer_byte_rate. In a
-// change, nil removes a rate, and those that it does not name stay.
-type ClientQuotas map[QuotaEntity]map[string]*float64
+// String formats the key for messages: "producer_byte_rate of user orders".
+func (k QuotaKey) String() string { return k.Rate + " of " + k.Entity.String() }
 
-// Set adds a rate to a change.
-func (q ClientQuotas) Set(entity QuotaEntity, key string, rate *float64) {
-	if q[entity] == nil {
-		q[entity] = map[string]*float64{}
-	}
-	q[entity][key] = rate
-}
+// ClientQuotas are the values of rates.
+type ClientQuotas map[QuotaKey]float64
 
-// ClientQuotas returns the rates of an entity, or those of all for none.
-func (c *Client) ClientQuotas(ctx context.Context, of QuotaEntity) (ClientQuotas, error) {
+// Quotas returns the current rates of an entity, or of all entities for the zero value.
+func (a *Accounts) Quotas(ctx context.Context, entity QuotaEntity) (ClientQuotas, error) {
 	request := kmsg.NewPtrDescribeClientQuotasRequest()
-	for i, name := range of {
-		component := kmsg.DescribeClientQuotasRequestComponent{EntityType: quotaParts[i], Match: named(name)}
-		if component.Match == nil {
-			component.MatchType = kmsg.QuotasMatchTypeDefault
+	request.Strict = entity != QuotaEntity{}
+	for _, component := range entity.components() {
+		filter := kmsg.DescribeClientQuotasRequestComponent{EntityType: component.Type, Match: component.Name}
+		if component.Name == nil {
+			filter.MatchType = kmsg.QuotasMatchTypeDefault
 		}
-		if name != "" {
-			request.Strict, request.Components = true, append(request.Components, component)
-		}
+		request.Components = append(request.Components, filter)
 	}
-	response, broker, err := answerTo[*kmsg.DescribeClientQuotasResponse](ctx, c, request)
-	if err == nil {
-		err = newError("DescribeClientQuotas", "", response.ErrorCode, response.ErrorMessage, broker)
-	}
+
+	response, broker, err := answerTo[*kmsg.DescribeClientQuotasResponse](ctx, a.client, request)
 	if err != nil {
 		return nil, err
 	}
+	if err := newError("DescribeClientQuotas", "", response.ErrorCode, response.ErrorMessage, broker); err != nil {
+		return nil, err
+	}
+
 	quotas := ClientQuotas{}
 	for _, entry := range response.Entries {
-		var entity QuotaEntity
-		for _, part := range entry.Entity {
-			at := slices.Index(quotaParts, part.Type) // Kafka knows no others
-			if entity[at] = DefaultEntity; part.Name != nil {
-				entity[at] = *part.Name
+		if entity, ok := parseQuotaEntity(entry.Entity); ok {
+			for _, rate := range entry.Values {
+				quotas[QuotaKey{entity, rate.Key}] = rate.Value
 			}
-		}
-		for _, rate := range entry.Values {
-			quotas.Set(entity, rate.Key, &rate.Value)
 		}
 	}
 	return quotas, nil
 }
 
-// ChangeQuotas makes a change in one request, so that a client whose entity changes is never without a quota.
-func (c *Client) ChangeQuotas(ctx context.Context, change ClientQuotas) error {
-	return c.write(ctx, 1, func(ctx context.Context) error { return c.sendQuotas(ctx, change, false) })
+// SetQuotas sets rates and leaves the other rates of their entities unchanged.
+func (a *Accounts) SetQuotas(ctx context.Context, quotas ClientQuotas) error {
+	return a.write(ctx, func(ctx context.Context) error { return a.alterQuotas(ctx, quotaRequest(quotas, nil)) })
 }
 
-// ProbeQuotas asks what [Client.ChangeQuotas] would be answered, and changes nothing.
-func (c *Client) ProbeQuotas(ctx context.Context, change ClientQuotas) error {
-	return c.probe(ctx, 1, func(ctx context.Context) error { return c.sendQuotas(ctx, change, true) })
+// DeleteQuotas removes rates. One that is not set is not an error.
+func (a *Accounts) DeleteQuotas(ctx context.Context, keys []QuotaKey) error {
+	return a.write(ctx, func(ctx context.Context) error { return a.alterQuotas(ctx, quotaRequest(nil, keys)) })
 }
 
-// sendQuotas sends AlterClientQuotas (KIP-546). The error is the first that an entity gets.
-func (c *Client) sendQuotas(ctx context.Context, change ClientQuotas, validateOnly bool) error {
+// ValidateQuotas sends a change as a validate-only request.
+func (a *Accounts) ValidateQuotas(ctx context.Context, set ClientQuotas, remove []QuotaKey) error {
+	request := quotaRequest(set, remove)
+	request.ValidateOnly = true
+	return a.client.probe(ctx, 1, func(ctx context.Context) error { return a.alterQuotas(ctx, request) })
+}
+
+func quotaRequest(set ClientQuotas, remove []QuotaKey) *kmsg.AlterClientQuotasRequest {
+	ops := map[QuotaEntity][]kmsg.AlterClientQuotasRequestEntryOp{}
+	for key, value := range set {
+		ops[key.Entity] = append(ops[key.Entity], kmsg.AlterClientQuotasRequestEntryOp{Key: key.Rate, Value: value})
+	}
+	for _, key := range remove {
+		ops[key.Entity] = append(ops[key.Entity], kmsg.AlterClientQuotasRequestEntryOp{Key: key.Rate, Remove: true})
+	}
+
 	request := kmsg.NewPtrAlterClientQuotasRequest()
-	request.ValidateOnly = validateOnly
-	for entity, rates := range change {
-		entry := kmsg.NewAlterClientQuotasRequestEntry()
-		for i, name := range entity {
-			if name != "" {
-				entry.Entity = append(entry.Entity,
-					kmsg.AlterClientQuotasRequestEntryEntity{Type: quotaParts[i], Name: named(name)})
-			}
-		}
-		for key, rate := range rates {
-			op := kmsg.AlterClientQuotasRequestEntryOp{Key: key, Remove: rate == nil}
-			if rate != nil {
-				op.Value = *rate
-			}
-			entry.Ops = append(entry.Ops, op)
-		}
+	for entity := range ops {
+		entry := kmsg.AlterClientQuotasRequestEntry{Entity: entity.components(), Ops: ops[entity]}
 		request.Entries = append(request.Entries, entry)
 	}
-	response, broker, err := answerTo[*kmsg.AlterClientQuotasResponse](ctx, c, request)
+	return request
+}
+
+// alterQuotas returns the first error of any entity. Kafka applies the changes of the other entities regardless.
+func (a *Accounts) alterQuotas(ctx context.Context, request *kmsg.AlterClientQuotasRequest) error {
+	if len(request.Entries) == 0 {
+		return nil
+	}
+
+	response, broker, err := answerTo[*kmsg.AlterClientQuotasResponse](ctx, a.client, controllerRequest{request})
 	if err != nil {
 		return err
 	}
-	for _, entry := range response.Entries {
-		if err := newError("AlterClientQuotas", "", entry.ErrorCode, entry.ErrorMessage, broker); err != nil {
-			return err
-		}
+	if len(response.Entries) != len(request.Entries) {
+		return anotherKind(request)
 	}
-	return nil
+
+	for _, entry := range response.Entries {
+		err = cmp.Or(err, newError("AlterClientQuotas", "", entry.ErrorCode, entry.ErrorMessage, broker))
+	}
+	return err
 }

@@ -20,7 +20,7 @@ import (
 
 var _ datasource.DataSourceWithConfigure = (*accessDataSource)(nil)
 
-// accessDataSource shows who may do what with a topic or a group.
+// accessDataSource reads the effective permissions on a topic or group.
 type accessDataSource struct {
 	dataSource
 }
@@ -44,47 +44,44 @@ type accessClientModel struct {
 	Names      []types.String `tfsdk:"names"`
 }
 
-// Schema describes the data source.
 func (d *accessDataSource) Schema(
 	_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse,
 ) {
-	texts := func(description string) schema.ListAttribute {
+	stringList := func(description string) schema.ListAttribute {
 		return schema.ListAttribute{MarkdownDescription: description, ElementType: types.StringType, Computed: true}
 	}
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "Who may do what with a topic or a consumer group, as Kafka decides it from its ACLs: " +
-			"those of prefixes, of `*` and of `User:*` count too, and denials win. Super users may do everything, " +
-			"and are not listed.",
+		MarkdownDescription: "Reads the effective permissions on a topic or consumer group. The result includes " +
+			"prefixed and wildcard ACLs, and deny ACLs take precedence. Super users are not listed.",
 		Attributes: map[string]schema.Attribute{
 			"topic": schema.StringAttribute{
-				MarkdownDescription: "A topic's name. The topic does not have to exist.",
+				MarkdownDescription: "The name of a topic. The topic does not have to exist.",
 				Optional:            true,
 				Validators:          []validator.String{stringvalidator.ExactlyOneOf(path.MatchRoot("group"))},
 			},
-			"group":    schema.StringAttribute{MarkdownDescription: "A consumer group's id.", Optional: true},
+			"group":    schema.StringAttribute{MarkdownDescription: "The ID of a consumer group.", Optional: true},
 			"wait_for": waitForAttribute(),
 			"clients": schema.ListNestedAttribute{
-				MarkdownDescription: "What clients may do. For a client, the last entry counts that is about it.",
+				MarkdownDescription: "The permissions by principal and host. The last matching entry applies.",
 				Computed:            true,
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
 					"principal": schema.StringAttribute{
-						MarkdownDescription: "Such as `User:billing`. `User:*` is everybody.", Computed: true,
+						MarkdownDescription: "The principal. `User:*` matches all principals.", Computed: true,
 					},
 					"host": schema.StringAttribute{
-						MarkdownDescription: "IP address, or `*` for any.", Computed: true,
+						MarkdownDescription: "The client IP address, or `*` for any.", Computed: true,
 					},
-					"operations": texts("What is allowed. Empty if nothing is."),
-					"names":      texts("The names in the ACLs that this comes from, such as `orders.*`."),
+					"operations": stringList("The allowed operations. May be empty."),
+					"names":      stringList("The resource names of the matching ACLs, such as `orders.*`."),
 				}},
 			},
 			"summary": schema.StringAttribute{
-				MarkdownDescription: "`clients` as text, one on each line.", Computed: true,
+				MarkdownDescription: "`clients` as text, one entry per line.", Computed: true,
 			},
 		},
 	}
 }
 
-// Read fills the data source.
 func (d *accessDataSource) Read(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse) {
 	var model accessDataModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &model)...)
@@ -95,29 +92,33 @@ func (d *accessDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		resp.Diagnostics.Append(clusterUnknown())
 		return
 	}
-	all, problems := d.session.acls(ctx)
-	if resp.Diagnostics.Append(d.session.reporter.report(problems, path.Root)...); resp.Diagnostics.HasError() {
-		return
-	}
+
 	kind, name := access.Topics, model.Topic
 	if name.IsNull() {
 		kind, name = access.Groups, model.Group
 	}
+	matching, problems := d.session.acls.matching(ctx, access.Pattern{Type: kind, Name: name.ValueString()})
+	resp.Diagnostics.Append(d.session.acls.report(problems)...)
+	if resp.Diagnostics.HasError() {
+		return
+	}
+
 	model.Clients = []accessClientModel{}
 	var lines []string
-	covering := all.Covering(kind, name.ValueString())
-	for _, client := range covering.Permissions(kind) {
+	for _, client := range matching.Permissions(kind) {
 		model.Clients = append(model.Clients, accessClientModel{
 			Principal: types.StringValue(client.Principal), Host: types.StringValue(client.Host),
 			Operations: tfvalue.Strings(client.Operations), Names: tfvalue.Strings(client.Names),
 		})
 		lines = append(lines, client.String())
 	}
-	if len(covering) == 0 {
-		lines = []string{"No ACL is about " + name.String() + "."}
-	} else if lines == nil {
-		lines = []string{"The ACLs about " + name.String() + " allow nobody anything."}
+	switch {
+	case len(matching) == 0:
+		lines = []string{"No ACL applies to " + name.String() + "."}
+	case len(lines) == 0:
+		lines = []string{"The ACLs on " + name.String() + " allow no operations."}
 	}
+
 	model.Summary = types.StringValue(strings.Join(lines, "\n"))
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }

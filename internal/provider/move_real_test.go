@@ -25,7 +25,7 @@ import (
 // otherTopic is a topic resource of another provider, with the attributes that its documentation lists.
 type otherTopic struct{ provider, kind, attributes string }
 
-// The settings in these states are outdated: those of the cluster count.
+// The settings in these states are outdated: the refresh replaces them.
 var otherTopics = []otherTopic{
 	{"mongey/kafka", "kafka_topic", `{"id": %[1]q, "name": %[1]q, "partitions": 2, "replication_factor": 1,
 		"config": {"retention.ms": "1"}}`},
@@ -52,7 +52,7 @@ func (f otherTopic) state(keys []string) string {
 		"provider": "provider[\"registry.terraform.io/%s\"]"}`, f.kind, strings.Join(instances, ","), f.provider)
 }
 
-// successor is the configuration that takes its place.
+// successor returns the migrated configuration.
 func (f otherTopic) successor() string {
 	protection := "null"
 	if strings.Contains(f.attributes, `"termination_protection": true`) {
@@ -77,7 +77,7 @@ const otherClients = `{"mode": "managed", "type": "kafka_user_scram_credential",
 	"provider": "provider[\"registry.terraform.io/mongey/kafka\"]", "instances": [{"attributes": {
 	"entity_name": "moved", "entity_type": "user", "config": {"producer_byte_rate": 1000}}}]}`
 
-// movedSettings are what topics set, in the spelling of the configuration.
+// movedSettings are topic overrides as the configuration spells them.
 var movedSettings = []map[string]string{
 	nil,
 	{"retention.ms": "604800000"}, // Kafka's default
@@ -86,8 +86,7 @@ var movedSettings = []map[string]string{
 	{"remote.storage.enable": "true", "retention.bytes": "5368709120", "local.retention.bytes": "1073741824"},
 }
 
-// The command of the guide writes moved blocks for the resources of each provider, and the plan with them changes
-// nothing.
+// The guide's command writes the moved blocks for all supported providers.
 func TestRealMove_PlansClean(t *testing.T) {
 	const each = 20
 	c := freshReal(t, realTiered)
@@ -119,14 +118,16 @@ func TestRealMove_PlansClean(t *testing.T) {
 		clientQuota("q", "user = \"moved\"\n  producer_byte_rate = 1000")
 	w.Converge(clients) // as the other provider has left them
 	resources = append(resources, otherClients)
-	w.Write(configuration + clients)
 	w.WriteFiles(map[string]string{"terraform.tfstate": fmt.Sprintf(
 		`{"version": 4, "serial": 1, "lineage": "l", "resources": [%s]}`, strings.Join(resources, ","))})
 	standIn(w)
-	command := blocksOf(docs("guides/migrating.md"), "shell")[0]
-	if got := w.StartProgram("bash", "-euo", "pipefail", "-c", command).Wait(); got.Code != 0 {
-		t.Fatal(got.Text)
+	old := "resource \"kafka_user_scram_credential\" \"u\" {}\nresource \"kafka_quota\" \"q\" {}\n"
+	for _, other := range otherTopics {
+		old += fmt.Sprintf("resource %q %[1]q {}\n", other.kind)
 	}
+	w.Write(old)
+	writeMovedBlocks(w)
+	w.Write(configuration + clients)
 
 	plan := w.Plan(tftest.Changes)
 	plan.Contains(t, "Plan: 0 to add, 0 to change, 0 to destroy.")
@@ -138,7 +139,7 @@ func TestRealMove_PlansClean(t *testing.T) {
 	w.Converge(configuration) // the cluster is shared
 }
 
-// standIn gives Terraform something to start for the providers of a state, which it has to, but asks them nothing.
+// standIn substitutes this provider for the old ones. Terraform starts them, but does not call their resources.
 func standIn(w *tftest.Workspace) {
 	w.T.Helper()
 	built, err := tftest.ProviderDir()
@@ -155,4 +156,71 @@ func standIn(w *tftest.Workspace) {
 	}
 	w.WriteFiles(map[string]string{"rc": strings.Replace(readText(settings), "dev_overrides {\n", overrides, 1)})
 	w.Env["TF_CLI_CONFIG_FILE"] = filepath.Join(w.Dir, "rc")
+}
+
+// writeMovedBlocks runs the command of the migration guide.
+func writeMovedBlocks(w *tftest.Workspace) {
+	w.T.Helper()
+	command := blocksOf(docs("guides/migrating.md"), "shell")[0]
+	if got := w.StartProgram("sh", "-c", command).Wait(); got.Code != 0 {
+		w.T.Fatal(got.Text)
+	}
+}
+
+// kafkaACLState returns a state with one kafka_acl resource in module.app.
+func kafkaACLState(instances map[string]map[string]string) map[string]string {
+	var list []any
+	for key, attributes := range instances {
+		list = append(list, map[string]any{"index_key": key, "schema_version": 1, "attributes": attributes})
+	}
+	return map[string]string{"terraform.tfstate": fmt.Sprintf(`{"version": 4, "serial": 1, "lineage": "l",
+		"resources": [{"module": "module.app", "mode": "managed", "type": "kafka_acl", "name": "consumes",
+		"instances": %s, "provider": "provider[\"registry.terraform.io/mongey/kafka\"]"}]}`, known(json.Marshal(list)))}
+}
+
+func TestRealMove_ACLModuleSharedByTwoStates(t *testing.T) {
+	const variables = "variable \"name\" {}\nvariable \"consumes\" {}\n"
+	c := freshSecure(t)
+	examples := blocksOf(docs("guides/migrating.md"), "hcl")
+	module := tftest.WithProvider(t, variables)
+	module.Write(examples[0])
+	writeMovedBlocks(module)
+
+	var states []*tftest.Workspace
+	for _, name := range []string{"first", "second"} {
+		defer c.SetGrants(t, name)
+		instances := map[string]map[string]string{}
+		for i := range casesOr(10) / 2 {
+			instances[fmt.Sprint("t", i)] = map[string]string{
+				"acl_principal": "User:" + name, "acl_host": "*", "acl_operation": "Read",
+				"acl_permission_type": "Allow", "resource_type": "Topic", "resource_name": fmt.Sprint("t", i),
+			}
+		}
+		topics := slices.Collect(maps.Keys(instances))
+
+		w := tftest.WithProvider(t, plainKafka(c))
+		w.ApplyConfig(accessOf("t", "User:"+name, readTopics(topics...)))
+		w.WriteFiles(kafkaACLState(instances))
+		w.Write(fmt.Sprintf("module \"app\" {\n source = %q\n name = %q\n consumes = %s\n}\n",
+			known(filepath.Rel(w.Dir, module.Dir)), name, known(json.Marshal(topics))))
+		standIn(w)
+		w.MustRun(tftest.Success, "get")
+		states = append(states, w)
+	}
+	c.Settle(t)
+	before := kafkatest.NewAuditor(t, c.Bootstrap()).ACLs()
+
+	module.Write(strings.Replace(examples[1], "read", "write", 1))
+	states[0].Plan(tftest.Changes).Contains(t, `- "read"`, `+ "write"`)
+
+	module.Write(examples[1])
+	for _, w := range states {
+		w.Apply(tftest.Success).Contains(t, "0 to add, 0 to change, 0 to destroy")
+	}
+
+	// The stand-in cannot read a kafka_acl, so this merges the moved resources instead.
+	module.WriteFiles(map[string]string{"migration.tf": ""})
+	module.Write(strings.Replace(examples[2], "kafka_acl", "kafkastorage_access", 1))
+	states[0].Apply(tftest.Success).Contains(t, "1 to add, 0 to change, 0 to destroy")
+	hasACLs(t, c, before...)
 }

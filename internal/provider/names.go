@@ -5,8 +5,6 @@ package provider
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"sync"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
@@ -59,21 +57,11 @@ func (n *nameUse) wasRead(name string) bool { return n.has(name, n.read) }
 
 func (n *nameUse) wasCreated(name string) bool { return n.has(name, n.created) }
 
-// isManaged says that a name is the state's: it was refreshed, as a tainted one is, or this apply has deleted it.
-func (n *nameUse) isManaged(name string) bool { return n.wasRead(name) || n.has(name, n.deleted) }
-
 // refreshes says that Terraform has refreshed a resource in this process.
 func (n *nameUse) refreshes() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return len(n.read) > 0
-}
-
-// planned are the names that plan calls have used so far.
-func (n *nameUse) planned() []string {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return slices.Collect(maps.Keys(n.used))
 }
 
 func (n *nameUse) has(name string, set map[string]bool) bool {

@@ -4,17 +4,25 @@
 package provider
 
 import (
+	"iter"
 	"maps"
-	"slices"
-	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/attr"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 )
 
-// accessModel is the access of a principal as Terraform holds it.
+// The values of the permission attribute.
+const (
+	permissionAllow = "allow"
+	permissionDeny  = "deny"
+)
+
+var namesType = types.SetType{ElemType: types.StringType}
+
+// accessModel is the data of a kafkastorage_access. A null state or plan decodes to nil, which lists no ACLs.
 type accessModel struct {
 	accessIdentity
 	Exclusive        types.Bool `tfsdk:"exclusive"`
@@ -26,174 +34,219 @@ type accessModel struct {
 	Cluster          types.Set  `tfsdk:"cluster"`
 }
 
-// accessIdentity tells the access of one principal from that of another.
 type accessIdentity struct {
 	Principal  types.String `tfsdk:"principal"`
 	Host       types.String `tfsdk:"host"`
 	Permission types.String `tfsdk:"permission"`
 }
 
-// What permission can be.
-const (
-	permissionAllow = "allow"
-	permissionDeny  = "deny"
-)
+// accessEntry is one operation on one name. An unknown name may stand for any number of entries of its type.
+type accessEntry struct {
+	kind      access.Type
+	operation string
+	name      types.String
+}
 
-var namesType = types.SetType{ElemType: types.StringType}
+func newAccessModel(identity access.Identity, acls access.Set) *accessModel {
+	m := &accessModel{Cluster: types.SetNull(types.StringType)}
+	m.Principal, m.Host = types.StringValue(identity.Principal), types.StringValue(identity.Host)
+	m.Permission = types.StringValue(permissionOf(identity))
+	for _, attribute := range m.nameMaps() {
+		*attribute = types.MapNull(namesType)
+	}
 
-// lists are the attributes that list names, by what the names are of.
-func (m *accessModel) lists() map[access.Type]*types.Map {
+	m.setACLs(acls)
+	return m
+}
+
+func permissionOf(identity access.Identity) string {
+	if identity.Deny {
+		return permissionDeny
+	}
+	return permissionAllow
+}
+
+func (i accessIdentity) identity() access.Identity {
+	return access.Identity{
+		Principal: i.Principal.ValueString(),
+		Host:      i.Host.ValueString(),
+		Deny:      i.Permission.ValueString() == permissionDeny,
+	}
+}
+
+func (m *accessModel) hasIdentity() bool {
+	return m != nil && !m.Principal.IsUnknown() && !m.Host.IsUnknown() && !m.Permission.IsUnknown()
+}
+
+func (m *accessModel) isExclusive() bool { return m.hasIdentity() && m.Exclusive.ValueBool() }
+
+// nameMaps returns the attributes that map operations to names.
+func (m *accessModel) nameMaps() map[access.Type]*types.Map {
 	return map[access.Type]*types.Map{
-		access.Topics: &m.Topics, access.Groups: &m.Groups, access.TransactionalIDs: &m.TransactionalIDs,
-		access.DelegationTokens: &m.DelegationTokens, access.Users: &m.Users,
+		access.Topics:           &m.Topics,
+		access.Groups:           &m.Groups,
+		access.TransactionalIDs: &m.TransactionalIDs,
+		access.DelegationTokens: &m.DelegationTokens,
+		access.Users:            &m.Users,
 	}
 }
 
-// entries visits each operation with each of its names. An unknown name also stands for an unknown list.
-func (m *accessModel) entries(visit func(kind access.Type, operation string, name types.String)) {
-	for kind, list := range m.lists() {
-		if list.IsUnknown() {
-			visit(kind, access.OperationAll, types.StringUnknown())
+func (m *accessModel) entries() []accessEntry {
+	var entries []accessEntry
+	for kind, attribute := range m.nameMaps() {
+		if attribute.IsUnknown() {
+			entries = append(entries, accessEntry{kind: kind, name: types.StringUnknown()})
 		}
-		for operation, names := range list.Elements() {
-			set, _ := names.(types.Set)
-			if set.IsUnknown() {
-				visit(kind, operation, types.StringUnknown())
-			}
-			for _, name := range set.Elements() {
-				text, _ := name.(types.String)
-				visit(kind, operation, text)
+		for operation, names := range attribute.Elements() {
+			for _, name := range setElements(names) {
+				entries = append(entries, accessEntry{kind, operation, name})
 			}
 		}
 	}
-	if m.Cluster.IsUnknown() {
-		visit(access.Cluster, access.OperationAll, types.StringUnknown())
-	}
-	for _, operation := range m.Cluster.Elements() {
-		if text, _ := operation.(types.String); text.IsUnknown() {
-			visit(access.Cluster, access.OperationAll, text)
-		} else {
-			visit(access.Cluster, text.ValueString(), types.StringValue(""))
+
+	for _, operation := range setElements(m.Cluster) {
+		entry := accessEntry{kind: access.Cluster, operation: operation.ValueString()}
+		if operation.IsUnknown() {
+			entry.name = types.StringUnknown()
 		}
+		entries = append(entries, entry)
 	}
+	return entries
 }
 
-// acls are those that the model lists. Of the unknown types, more may come.
-func (m *accessModel) acls() (listed access.Set, unknown map[access.Type]bool) {
-	listed, unknown = access.Set{}, map[access.Type]bool{}
+// setElements returns the elements of a set of strings. An unknown set has one unknown element.
+func setElements(value attr.Value) []types.String {
+	if value.IsUnknown() {
+		return []types.String{types.StringUnknown()}
+	}
+
+	set, _ := value.(types.Set)
+	var elements []types.String
+	for _, element := range set.Elements() {
+		text, _ := element.(types.String)
+		elements = append(elements, text)
+	}
+	return elements
+}
+
+// acls returns the listed ACLs that are fully known.
+func (m *accessModel) acls() access.Set {
+	acls := access.Set{}
+	if !m.hasIdentity() {
+		return acls
+	}
+
+	for _, entry := range m.entries() {
+		if !entry.name.IsUnknown() {
+			pattern := access.ParsePattern(entry.kind, entry.name.ValueString())
+			acls[access.ACL{Identity: m.identity(), Pattern: pattern, Operation: entry.operation}] = true
+		}
+	}
+	return acls
+}
+
+func (m *accessModel) unknownTypes() map[access.Type]bool {
+	unknown := map[access.Type]bool{}
+	for _, entry := range m.entries() {
+		if entry.name.IsUnknown() {
+			unknown[entry.kind] = true
+		}
+	}
+	return unknown
+}
+
+// mayList returns a function that reports whether the model's unknown values could turn out to list an ACL.
+func (m *accessModel) mayList() func(access.ACL) bool {
 	if m == nil {
-		return listed, unknown
+		return func(access.ACL) bool { return false }
 	}
-	identity := m.whom()
-	m.entries(func(kind access.Type, operation string, name types.String) {
-		if name.IsUnknown() {
-			unknown[kind] = true
-			return
-		}
-		acl := access.ACL{Identity: identity, Type: kind, Operation: operation}
-		acl.Name, acl.Prefixed = access.ParseName(name.ValueString())
-		listed[acl] = true
-	})
-	return listed, unknown
+
+	unknown := m.unknownTypes()
+	return func(acl access.ACL) bool {
+		return !m.hasIdentity() || acl.Identity == m.identity() && unknown[acl.Type]
+	}
 }
 
-// setACLs makes the model list these ACLs, and says whether that is a change. A list that has them already stays as it was
-// written.
-func (m *accessModel) setACLs(acls access.Set) bool {
-	listed, _ := m.acls()
+// setACLs makes the model list exactly these ACLs. Attributes that already do so keep their form.
+func (m *accessModel) setACLs(acls access.Set) {
+	listed := m.acls()
 	if maps.Equal(listed, acls) {
-		return false
+		return
 	}
-	sorted := acls.Sorted()
-	for kind, list := range m.lists() {
-		if maps.Equal(listed.OfType(kind), acls.OfType(kind)) {
-			continue
+
+	for kind, attribute := range m.nameMaps() {
+		if wanted := acls.OfType(kind); !maps.Equal(listed.OfType(kind), wanted) {
+			*attribute = namesByOperation(wanted, maps.Keys(attribute.Elements()))
 		}
-		names := map[string][]attr.Value{}
-		for operation := range list.Elements() {
-			names[operation] = nil // an empty list stays
-		}
-		for _, acl := range sorted {
-			if acl.Type == kind {
-				names[acl.Operation] = append(names[acl.Operation], types.StringValue(acl.Text()))
-			}
-		}
-		values := map[string]attr.Value{}
-		for operation, texts := range names {
-			values[operation] = types.SetValueMust(types.StringType, texts)
-		}
-		*list = types.MapValueMust(namesType, values)
 	}
-	if !maps.Equal(listed.OfType(access.Cluster), acls.OfType(access.Cluster)) {
-		operations := []attr.Value{}
-		for _, acl := range sorted {
-			if acl.Type == access.Cluster {
-				operations = append(operations, types.StringValue(acl.Operation))
-			}
+
+	if wanted := acls.OfType(access.Cluster); !maps.Equal(listed.OfType(access.Cluster), wanted) {
+		var operations []attr.Value
+		for _, acl := range wanted.Sorted() {
+			operations = append(operations, types.StringValue(acl.Operation))
 		}
 		m.Cluster = types.SetValueMust(types.StringType, operations)
 	}
-	return true
 }
 
-// keepSpelling leaves lists that mean the same as before as they were: an empty one, and none.
-func (m *accessModel) keepSpelling(state *accessModel) {
-	before := state.lists()
-	was, _ := state.acls()
-	is, unknown := m.acls()
-	for kind, list := range m.lists() {
-		if !unknown[kind] && !list.IsNull() && !before[kind].IsNull() && maps.Equal(was.OfType(kind), is.OfType(kind)) {
-			*list = *before[kind]
+// namesByOperation converts ACLs of one type to an attribute value. The given operations appear even without names.
+func namesByOperation(acls access.Set, operations iter.Seq[string]) types.Map {
+	names := map[string][]attr.Value{}
+	for operation := range operations {
+		names[operation] = nil
+	}
+	for _, acl := range acls.Sorted() {
+		names[acl.Operation] = append(names[acl.Operation], types.StringValue(acl.Text()))
+	}
+
+	sets := map[string]attr.Value{}
+	for operation, elements := range names {
+		sets[operation] = types.SetValueMust(types.StringType, elements)
+	}
+	return types.MapValueMust(namesType, sets)
+}
+
+// keepEquivalent suppresses diffs between maps that differ only in operations without names.
+func (m *accessModel) keepEquivalent(state *accessModel) {
+	if !m.hasIdentity() {
+		return
+	}
+
+	priorMaps, before, after, unknown := state.nameMaps(), state.acls(), m.acls(), m.unknownTypes()
+	for kind, attribute := range m.nameMaps() {
+		prior := priorMaps[kind]
+		if unknown[kind] || attribute.IsNull() || prior.IsNull() {
+			continue
+		}
+		if maps.Equal(before.OfType(kind), after.OfType(kind)) {
+			*attribute = *prior
 		}
 	}
 }
 
-// whom is whom the model is about.
-func (m *accessModel) whom() access.Identity {
-	return access.Identity{
-		Principal: m.Principal.ValueString(), Host: m.Host.ValueString(),
-		Deny: m.Permission.ValueString() == permissionDeny,
+// validate checks the syntax of the known values of a configuration.
+func (m *accessModel) validate() []problem.Problem {
+	var problems []problem.Problem
+	if !m.Principal.IsUnknown() {
+		problems = append(problems, access.CheckPrincipal(m.Principal.ValueString())...)
 	}
-}
+	if !m.Host.IsUnknown() && !m.Host.IsNull() {
+		problems = append(problems, access.CheckHost(m.Host.ValueString())...)
+	}
 
-func (m *accessModel) identity() any { return &m.accessIdentity }
-
-// owns is the identity, unless it is not known yet.
-func (m *accessModel) owns() []string {
-	if m == nil || m.Principal.IsUnknown() || m.Host.IsUnknown() || m.Permission.IsUnknown() {
-		return nil
+	for kind, attribute := range m.nameMaps() {
+		for operation := range attribute.Elements() {
+			problems = append(problems, access.CheckOperation(kind, operation)...)
+		}
 	}
-	return []string{"access of " + m.String()}
-}
-
-// String is the import id: a principal, or `principal|host|permission`.
-func (m *accessModel) String() string {
-	if m.whom() == parseAccessID(m.Principal.ValueString()) {
-		return m.Principal.ValueString()
+	for _, entry := range m.entries() {
+		switch {
+		case entry.name.IsUnknown():
+		case entry.kind == access.Cluster:
+			problems = append(problems, access.CheckOperation(entry.kind, entry.operation)...)
+		default:
+			problems = append(problems, access.CheckName(entry.kind, entry.name.ValueString())...)
+		}
 	}
-	return m.Principal.ValueString() + "|" + m.Host.ValueString() + "|" + m.Permission.ValueString()
-}
-
-// setIdentity makes the model one of an identity that lists nothing.
-func (m *accessModel) setIdentity(of access.Identity) {
-	m.Principal, m.Host = types.StringValue(of.Principal), types.StringValue(of.Host)
-	if m.Permission = types.StringValue(permissionAllow); of.Deny {
-		m.Permission = types.StringValue(permissionDeny)
-	}
-	for _, list := range m.lists() {
-		*list = types.MapNull(namesType)
-	}
-	m.Cluster = types.SetNull(types.StringType)
-}
-
-// parseAccessID reads an import id from the right, because a principal may have bars of its own.
-func parseAccessID(id string) access.Identity {
-	parts := strings.Split(id, "|")
-	last := len(parts) - 1
-	if last < 2 || !slices.Contains([]string{permissionAllow, permissionDeny}, parts[last]) {
-		return access.Identity{Principal: id, Host: access.Wildcard}
-	}
-	return access.Identity{
-		Principal: strings.Join(parts[:last-1], "|"), Host: parts[last-1], Deny: parts[last] == permissionDeny,
-	}
+	return problems
 }

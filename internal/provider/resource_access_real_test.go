@@ -6,6 +6,7 @@
 package provider_test
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
@@ -17,12 +18,12 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// What the data source says of a client is what the cluster lets it do, whatever the ACLs are.
-func TestRealAccess_DataSourceSaysWhatTheClusterDoes(t *testing.T) {
+func TestRealAccess_DataSourceAgreesWithTheAuthorizer(t *testing.T) {
 	c := freshSecure(t)
 	topics := []string{"a", "ab", "abc", "b", `c`, "ca"}
 	for _, topic := range topics {
@@ -63,26 +64,26 @@ func TestRealAccess_DataSourceSaysWhatTheClusterDoes(t *testing.T) {
 		if err := json.Unmarshal([]byte(text), &shown); err != nil {
 			t.Fatal(err)
 		}
-		said := map[string][]string{}
+		reported := map[string][]string{}
 		for topic, clients := range shown {
-			for _, client := range clients { // the last one counts
+			for _, client := range clients { // the last match applies
 				if strings.Contains("User:writer User:*", client.Principal) && client.Host != "10.0.0.1" {
-					said[topic] = client.Operations
+					reported[topic] = client.Operations
 				}
 			}
-			if !slices.Contains(said[topic], "describe") {
-				delete(said, topic) // then the cluster does not tell the others
+			if !slices.Contains(reported[topic], "describe") {
+				delete(reported, topic) // without it, the broker reports no operations
 			}
 		}
 		c.Settle(t)
-		if diff := cmp.Diff(c.Allowed(t, kafkatest.UserWriter, topics...), said, cmpopts.EquateEmpty()); diff != "" {
-			t.Errorf("what %s may do (-cluster +data source):\n%s%s", kafkatest.UserWriter, diff, configuration)
+		allowed := c.Allowed(t, kafkatest.UserWriter, topics...)
+		if diff := cmp.Diff(allowed, reported, cmpopts.EquateEmpty()); diff != "" {
+			t.Errorf("operations of %s (-cluster +data source):\n%s%s", kafkatest.UserWriter, diff, configuration)
 		}
 	}
 	w.Destroy(tftest.Success)
 }
 
-// The life of a resource on a real authorizer.
 func TestRealAccess_Lifecycle(t *testing.T) {
 	c := freshSecure(t)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserRoot, ""))
@@ -103,31 +104,128 @@ func TestRealAccess_Lifecycle(t *testing.T) {
 	w.Plan(tftest.NoChanges)
 	w.Destroy(tftest.Success)
 
-	// From a token the provider does not know whom Kafka takes it for
+	// With a token, the provider does not know its principal.
 	w.Converge(accessOf("t", "User:writer", `cluster = ["alter"]`))
 	token := fmt.Sprintf("token = %q", c.Signer.Token(kafkatest.UserRoot))
 	w.Header = c.provider(kafkatest.ListenerSASL, noTLS+oauth(token))
 	w.Write("")
-	w.Plan(tftest.Changes).Contains(t, "A principal loses the right to change ACLs", "User:writer may no longer")
+	w.Plan(tftest.Changes).Contains(t, "Terraform may lock itself out", "User:writer loses")
 	w.Apply(tftest.Success)
 	hasACLs(t, c)
 }
 
-// The login that the guide to permissions describes can do it all, and without the right to change ACLs the plan says
-// so.
-func TestRealAccess_NeedsTheRightsOfTheGuide(t *testing.T) {
+func TestRealAccess_DocumentedPermissions(t *testing.T) {
 	c := freshSecure(t)
 	grants := known(kafkatest.ParseGrants(docs("guides/permissions.md")))["access"]
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 	w.Write(accessOf("t", "User:x", `topics = { read = ["x"] }`))
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Without(grants, grants[0], "Alter", "Describe")...)
 	w.Plan(tftest.Failure).
-		Contains(t, "ACLs cannot be changed", "--allow-principal User:writer --operation Alter --cluster")
+		Contains(t, "Cannot change ACLs", "--allow-principal User:writer --operation Alter --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Without(grants, grants[0], "Alter")...)
-	w.Plan(tftest.Failure).Contains(t, "ACLs cannot be read", "--operation Describe --cluster")
+	w.Plan(tftest.Failure).Contains(t, "Cannot read ACLs", "--operation Describe --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, grants...)
 	w.Apply(tftest.Success)
 	w.Plan(tftest.NoChanges)
 	w.Destroy(tftest.Success)
 	c.SetGrants(t, kafkatest.UserWriter)
+}
+
+func TestRealAccess_LockOut(t *testing.T) {
+	const lockedOut = "Terraform would lock itself out"
+	c := freshSecure(t)
+	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"Alter", "DescribeConfigs"}})
+	defer c.SetGrants(t, kafkatest.UserWriter)
+	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+
+	w.ExpectError(accessOf("t", "User:*", "permission = \"deny\"\n  cluster = [\"describe\"]"), lockedOut, "precedence")
+	w.ApplyConfig(accessOf("t", "User:writer", `cluster = ["alter"]`))
+	w.Apply(tftest.Failure, "-replace="+accessT).Contains(t, lockedOut)
+	w.ExpectError("", lockedOut, "describe_configs")
+
+	// A super user can undo a grant to itself.
+	w.Header = c.as(kafkatest.UserRoot, "")
+	w.ApplyConfig(accessOf("t", "User:root", `cluster = ["alter"]`))
+	w.Destroy(tftest.Success).Omits(t, "Warning")
+}
+
+func TestRealAccess_DefaultAllow(t *testing.T) {
+	real := freshReal(t, kafkatest.RealOptions{
+		Security: true, Config: map[string]string{"allow.everyone.if.no.acl.found": "true"},
+	})
+	c := secureCluster{realCluster: real, RealSecurity: real.Security(t)}
+	c.create(kafkatest.RealTopic{Name: "orders", Partitions: 1})
+
+	t.Run("first cluster ACL and its undo", func(t *testing.T) {
+		w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+		w.ApplyConfig(accessOf("t", "User:writer", `cluster = ["alter"]`)).
+			Contains(t, "First cluster ACL can stop replication", "describe_configs")
+		w.Destroy(tftest.Success)
+		hasACLs(t, c)
+	})
+
+	// The broker hides the value of the setting, so this is also the result for an explicit false.
+	t.Run("a possible lock-out is a warning", func(t *testing.T) {
+		w := tftest.WithProvider(t, c.as(kafkatest.UserRoot, ""))
+		w.ExpectPlan(accessOf("t", "User:app", `cluster = ["idempotent_write"]`), "Warning: Terraform may lock itself")
+	})
+
+	t.Run("first and last topic ACL", func(t *testing.T) {
+		w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+		allowed := func() []string {
+			c.Settle(t)
+			return c.Allowed(t, kafkatest.UserWriter, "orders")["orders"]
+		}
+		w.ApplyConfig(appReads("t", "orders")).
+			Contains(t, "First ACL blocks other clients", "may lose access to topics")
+		expectObjects(t, allowed())
+
+		w.ApplyConfig("").Contains(t, "Removing the last ACL opens access to everyone", "topics orders")
+		expectObjects(t, allowed(), access.Operations(access.Topics)[1:]...)
+	})
+
+	t.Run("the guide causes no warning", func(t *testing.T) {
+		w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+		blocks := blocksOf(docs("guides/access.md"), "terraform")
+		everyone := blocks[1]
+		clients := strings.ReplaceAll(blocks[2], "User:terraform", "User:writer") + appReads("app", "orders")
+		for _, step := range []string{everyone, everyone + clients, clients} {
+			w.ApplyConfig(step).Omits(t, "Warning")
+		}
+	})
+}
+
+// KRaft lets a principal with All on the cluster delete any topic.
+func TestRealAccess_ClusterAllOverridesATopicDeny(t *testing.T) {
+	c := freshSecure(t)
+	defer c.SetGrants(t, kafkatest.UserWriter)
+	tftest.WithProvider(t, plainKafka(c)).ApplyConfig(
+		accessOf("allow", "User:writer", "cluster = [\"all\"]\n  topics = { all = [\"*\"] }") +
+			accessOf("deny", "User:writer", "permission = \"deny\"\n  topics = { delete = [\"*\"] }"))
+	c.Settle(t)
+
+	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+	w.ApplyConfig(topic("t", 1, ""))
+	w.Destroy(tftest.Success).Omits(t, "Warning")
+}
+
+// The controller rejects a request with more than 10,000 ACLs.
+func TestRealAccess_CreatesManyACLs(t *testing.T) {
+	c := freshSecure(t)
+	client := known(kafka.New(kafka.Config{Servers: strings.Split(c.Bootstrap(), ",")}))
+	defer client.Close()
+	many := access.Set{}
+	for i := range 10_001 {
+		many[access.ACL{
+			Identity: access.Identity{Principal: fmt.Sprint("User:many", i%2), Host: access.Wildcard},
+			Pattern:  access.Pattern{Type: access.Topics, Name: fmt.Sprint("t", i)}, Operation: "read",
+		}] = true
+	}
+	defer c.SetGrants(t, "many0")
+	defer c.SetGrants(t, "many1")
+
+	c.do(func(ctx context.Context) error { return kafka.NewACLs(client).Create(ctx, many) })
+	if missing := many.Difference(known(kafka.NewACLs(client).Snapshot(t.Context()))); len(missing) > 0 {
+		t.Errorf("%d ACLs are missing", len(missing))
+	}
 }

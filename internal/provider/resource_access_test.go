@@ -4,34 +4,60 @@
 package provider_test
 
 import (
+	"encoding/json"
 	"fmt"
-	"os"
-	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
+	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
+	"github.com/hashicorp/terraform-plugin-testing/tfversion"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 const accessT = "kafkastorage_access.t"
 
-// accessOf is one resource of access; body is more of it.
+// accessOf returns a kafkastorage_access block with the additional arguments in body.
 func accessOf(label, principal, body string) string {
 	return fmt.Sprintf("resource \"kafkastorage_access\" %q {\n  principal = %q\n  %s\n}\n", label, principal, body)
 }
 
-// hasACLs asserts all ACLs of a cluster, in Kafka's own words.
+// appReads returns a block that allows User:app to read the topics.
+func appReads(label string, topics ...string) string {
+	return accessOf(label, "User:app", readTopics(topics...))
+}
+
+func readTopics(topics ...string) string {
+	return fmt.Sprintf("topics = { read = %s }\n", known(json.Marshal(append([]string{}, topics...))))
+}
+
+// onFake returns a new fake cluster and a workspace that is configured for it.
+func onFake(t *testing.T) (*kafkatest.Fake, *tftest.Workspace) {
+	t.Helper()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	return fake, tftest.WithProvider(t, plainKafka(fake))
+}
+
+// expectObjects compares a list from a [kafkatest.Auditor].
+func expectObjects(t *testing.T, got []string, want ...string) {
+	t.Helper()
+	if diff := cmp.Diff(slices.Sorted(slices.Values(want)), got, cmpopts.EquateEmpty()); diff != "" {
+		t.Fatalf("cluster (-want +got):\n%s", diff)
+	}
+}
+
+// hasACLs asserts all ACLs of a cluster.
 func hasACLs(t *testing.T, c cluster, want ...string) {
 	t.Helper()
-	slices.Sort(want)
-	if diff := cmp.Diff(want, known(kafkatest.ACLs(t.Context(), c.Bootstrap())), cmpopts.EquateEmpty()); diff != "" {
-		t.Errorf("ACLs (-want +got):\n%s", diff)
-	}
+	expectObjects(t, kafkatest.NewAuditor(t, c.Bootstrap()).ACLs(), want...)
 }
 
 // reads asserts that User:app may read these topics, and that there are no other ACLs.
@@ -44,8 +70,6 @@ func reads(t *testing.T, c cluster, topics ...string) {
 	hasACLs(t, c, want...)
 }
 
-// Teams grant access to the same principal from states of their own, and leave each other's ACLs alone. Only an
-// exclusive resource shows and removes what it does not list.
 func TestAccess_IsAdditiveUnlessExclusive(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -58,10 +82,10 @@ func TestAccess_IsAdditiveUnlessExclusive(t *testing.T) {
 	reads(t, fake, "a2", "b", "shared")
 
 	exclusive := accessOf("t", "User:app", "exclusive = true\n  topics = { read = [\"a2\", \"shared\"] }")
-	one.ExpectError(exclusive, "Exclusive access would remove other ACLs", "allow User:app from *: read topics b")
+	one.ExpectError(exclusive, "Exclusive access would delete other ACLs", "allow User:app from *: read topics b")
 	one.Header = providerBlock(fake.Bootstrap(), "adopt_existing = true")
 	one.Write(exclusive)
-	one.Plan(tftest.Changes).Contains(t, "Exclusive access removes other ACLs", "read topics b")
+	one.Plan(tftest.Changes).Contains(t, "Exclusive access deletes other ACLs", "read topics b")
 	one.Converge(exclusive)
 	reads(t, fake, "a2", "shared")
 	two.Plan(tftest.Changes).Contains(t, `+ "b"`)
@@ -73,81 +97,149 @@ func TestAccess_IsAdditiveUnlessExclusive(t *testing.T) {
 	reads(t, fake)
 }
 
-// What an apply would refuse, or do to clients, is told at plan.
-func TestAccess_IsCheckedAtPlan(t *testing.T) {
+func TestAccess_PlanChecks(t *testing.T) {
 	t.Parallel()
-	open := kafkatest.FakeOptions{Shown: map[string]string{"allow.everyone.if.no.acl.found": "true"}}
-	const lockedOut, first = "Terraform would lock itself out", "First ACL of a topic shuts others out"
-	everything := accessOf("all", "User:*", "topics = { all = [\"*\"] }\n  cluster = [\"all\"]")
-	own := accessOf("own", "User:ANONYMOUS", `cluster = ["alter"]`) // whom a client without a login is
-	reader := accessOf("t", "User:a", `topics = { read = ["ord*"] }`)
+	const conflict = "Error: Two resources manage the same ACL"
+	const exclusive = "Error: Exclusive access conflicts with another resource"
+	reader := appReads("t", "orders")
+
 	for name, test := range map[string]struct {
-		cluster       kafkatest.FakeOptions
-		more          string // of the provider
-		before, after string
-		code          int
-		says          string
+		defaultAllow            bool
+		provider, before, after string
+		want                    []string // the first is the severity and title
 	}{
-		"spelling":      {after: accessOf("t", "a", `topics = { Read = ["x"] }`), code: 1, says: `"User:a"`},
-		"no meaning":    {after: accessOf("t", "User:a", `groups = { write = ["x"] }`), code: 1, says: "has no effect"},
-		"two resources": {after: reader + accessOf("u", "User:a", ""), code: 1, says: "access of User:a"},
-		"renamed":       {before: reader, after: accessOf("u", "User:a", ""), code: 1, says: "moved {"},
-		"own right":     {before: own, code: 1, says: lockedOut},
-		"own right is kept": {
-			before: own + everything, after: own, code: 2,
+		"invalid principal": {after: accessOf("t", "a", ""), want: []string{"Error: Invalid principal", `"User:a"`}},
+		"invalid operation": {
+			after: accessOf("t", "User:a", `topics = { raed = [] }`), want: []string{"Error: Invalid operation"},
 		},
-		"own right, in two parts": {
-			before: own + everything, code: 1, says: lockedOut,
+		"mistyped principal": {
+			after: accessOf("t", "User:CN=a, O=b", readTopics("x")),
+			want:  []string{"Warning: Name may be mistyped", `"User:CN=a,O=b"`},
 		},
-		"own right, in an open cluster": {
-			cluster: open, after: accessOf("t", "User:a", `cluster = ["describe"]`), code: 1, says: "User:ANONYMOUS",
+		"impossible topic": {after: appReads("t", "*.pii"), want: []string{"Error: ACL cannot match any topic"}},
+		"same principal":   {after: reader + appReads("u", "other")},
+		"same ACL":         {after: reader + appReads("u", "orders"), want: []string{conflict, "read topics orders"}},
+		"exclusive":        {after: reader + accessOf("u", "User:app", "exclusive = true"), want: []string{exclusive}},
+		"first ACL": {
+			defaultAllow: true, after: accessOf("t", "User:a", `groups = { read = ["*"] }`),
+			want: []string{"Warning: First ACL blocks other clients", "groups *"},
 		},
-		"own right, in two parts of an open cluster": {
-			cluster: open, before: own + everything, code: 1, says: lockedOut,
+		"last group ACL": {
+			before: accessOf("t", "User:app", readTopics("orders")+`groups = { read = ["g"] }`), after: reader,
+			want: []string{"Warning: Consumer loses its last group ACL"},
 		},
-		"own right, in a cluster that opens again": {
-			cluster: open, before: own, code: 2, says: "Warning: " + lockedOut,
+		"Event Streams": {
+			provider: `platform = "event_streams"`, after: reader,
+			want: []string{"Error: Event Streams does not support ACLs", "Reader role"},
 		},
-		"no operation, and no names": {
-			after: accessOf("t", "User:a", `topics = { raed = [] }`), code: 1, says: "is no operation",
-		},
-		"first ACL":                 {cluster: open, after: reader, code: 2, says: first},
-		"first ACL, closed cluster": {after: reader, code: 2},
-		"first ACL, for everybody":  {cluster: open, after: everything, code: 2},
-		"on a service without ACLs": {more: `platform = "event_streams"`, after: reader, code: 1, says: "role Reader"},
-		"principal not known before": {
-			after: unknownUntilApply("l", `"x"`) + accessOf("t", "User:${terraform_data.l.output}", ""), code: 2,
+		"unknown principal": {
+			after: unknownUntilApply("l", `"x"`) + accessOf("t", "User:${terraform_data.l.output}", readTopics("x")),
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			fake := kafkatest.StartFake(t, test.cluster)
-			fake.CreateTopic(t, "orders", 1, nil)
-			w := tftest.WithProvider(t, plainKafka(fake))
+			var options kafkatest.FakeOptions
+			if test.defaultAllow {
+				options.Shown = map[string]string{"allow.everyone.if.no.acl.found": "true"}
+			}
+			w := tftest.WithProvider(t, providerBlock(kafkatest.StartFake(t, options).Bootstrap(), test.provider))
 			if test.before != "" {
-				w.Converge(test.before)
+				w.ApplyConfig(test.before)
 			}
-			w.Header = providerBlock(fake.Bootstrap(), test.more)
-			w.Write(test.after)
-			if got := w.Plan(test.code); test.says != "" {
-				got.Contains(t, test.says)
-			} else {
-				got.Omits(t, "Warning")
-			}
+			w.ExpectPlan(test.after, test.want...)
 		})
 	}
 }
 
-// Rights are added first and taken away afterwards, each in one request, also where host or principal change. What
-// exists already costs no request.
-func TestAccess_AddsBeforeItTakesAway(t *testing.T) {
+// The second plan shows that the first has left no replacement marker behind.
+func TestAccess_RenameRequiresMoved(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := tftest.WithProvider(t, plainKafka(fake))
+	_, w := onFake(t)
+	w.ApplyConfig(appReads("t", "a"))
+	for range 2 {
+		w.ExpectError(appReads("u", "a", "b"), "Two resources manage the same ACL", "read topics a", "moved {")
+	}
+}
+
+// The plan cannot detect this rename. The delay keeps the deletion in flight while the new resource is created.
+func TestAccess_RenameWithUnknownPrincipal(t *testing.T) {
+	t.Parallel()
+	fake, w := onFake(t)
+	w.ApplyConfig(appReads("old", "a"))
+
+	fake.Disturb(t, kafkatest.Disturbance{Request: "DeleteACLs", How: kafkatest.Delay, By: 500 * time.Millisecond})
+	w.ApplyConfig(unknownUntilApply("n", `"app"`) + accessOf("new", "User:${terraform_data.n.output}", readTopics("a")))
+	reads(t, fake, "a")
+}
+
+func TestAccess_MovesBetweenResourcesInEitherOrder(t *testing.T) {
+	t.Parallel()
+	fake, w := onFake(t)
+	second := func(topics ...string) string {
+		return accessOf("second", "User:app", readTopics(topics...)+"depends_on = [kafkastorage_access.first]")
+	}
+	w.ApplyConfig(appReads("first", "a", "x") + second("b", "y"))
+
+	w.ApplyConfig(appReads("first", "a", "y")+second("b", "x")).Contains(t, "The ACL may be missing briefly")
+	reads(t, fake, "a", "b", "x", "y")
+	w.Plan(tftest.NoChanges)
+}
+
+// Confluent Cloud lists the ACLs of a service account under a numeric ID.
+func TestAccess_PrincipalMissingFromTheList(t *testing.T) {
+	t.Parallel()
+	fake, w := onFake(t)
+	fake.ListNumericPrincipal()
+	w.Converge(accessOf("t", "User:sa-1", readTopics("orders")))
+	w.MustRun(tftest.Success, "state", "rm", accessT)
+	w.MustRun(tftest.Success, "import", "-no-color", accessT, "User:sa-1")
+
+	w.Destroy(tftest.Success)
+	w.MustRun(tftest.Failure, "import", "-no-color", accessT, "User:sa-1").Contains(t, "No ACLs to import")
+}
+
+func TestAccess_ExistingInvalidACLStaysManageable(t *testing.T) {
+	t.Parallel()
+	fake, w := onFake(t)
+	client := known(kafka.New(kafka.Config{Servers: strings.Split(fake.Bootstrap(), ",")}))
+	defer client.Close()
+	invalid := access.ACL{
+		Identity: access.Identity{Principal: "User:app", Host: access.Wildcard},
+		Pattern:  access.ParsePattern(access.Topics, "*.pii"), Operation: "read",
+	}
+	if err := kafka.NewACLs(client).Create(t.Context(), access.NewSet(invalid)); err != nil {
+		t.Fatal(err)
+	}
+
+	w.Converge(appReads("t", "*.pii", "a") + "import {\n  to = " + accessT + "\n  id = \"User:app\"\n}\n")
+}
+
+func TestAccess_ImportRejectsAnInvalidPermission(t *testing.T) {
+	onNewest(t)
+	fake, w := onFake(t)
+	w.ApplyConfig(appReads("t", "a"))
+
+	resource.UnitTest(t, resource.TestCase{
+		TerraformVersionChecks:   []tfversion.TerraformVersionCheck{tfversion.SkipBelow(tfversion.Version1_12_0)},
+		ProtoV6ProviderFactories: factories,
+		Steps: []resource.TestStep{{
+			Config: plainKafka(fake) + appReads("t", "a") + `import {
+				to       = kafkastorage_access.t
+				identity = { principal = "User:app", permission = "Deny" }
+			}`,
+			ExpectError: regexp.MustCompile(`permission must be "allow" or "deny"`),
+		}},
+	})
+}
+
+// This also holds if the host changes. Adopting existing ACLs sends nothing.
+func TestAccess_GrantsBeforeItRevokes(t *testing.T) {
+	t.Parallel()
+	fake, w := onFake(t)
 	w.Converge(accessOf("t", "User:a", `topics = { read = ["x1", "x2"], write = ["x1"] }`))
 	changes := func() (names []string) {
 		for _, request := range fake.Received() {
-			if strings.HasSuffix(request.Name, "eateACLs") || request.Name == "DeleteACLs" {
+			if request.Name == "CreateACLs" || request.Name == "DeleteACLs" {
 				names = append(names, request.Name)
 			}
 		}
@@ -167,31 +259,18 @@ func TestAccess_AddsBeforeItTakesAway(t *testing.T) {
 	w.MustRun(tftest.Success, "state", "rm", accessT)
 	w.Apply(tftest.Success)
 	if got := changes(); len(got) > 0 {
-		t.Errorf("to take over what exists: %v", got)
+		t.Errorf("adoption: %v", got)
 	}
 	hasACLs(t, fake, "User:a 10.0.0.1 ALLOW READ TOPIC PREFIXED x", "User:a 10.0.0.1 ALLOW READ TOPIC LITERAL y")
 }
 
-// A replacement that creates first keeps what both list, and leaves nothing else behind.
-func TestAccess_IsReplacedWithoutOrphans(t *testing.T) {
-	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := tftest.WithProvider(t, plainKafka(fake))
-	w.Converge(accessOf("t", "User:app", `topics = { read = ["old", "kept"] }`))
-	w.Write(accessOf("t", "User:app", createFirst+"\n"+`topics = { read = ["kept", "new"] }`))
-	w.Apply(tftest.Success, "-replace="+accessT)
-	reads(t, fake, "kept", "new")
-}
-
-// terraform query finds each principal with its host and permission, and the result imports by its identity.
 func TestAccessList_FindsWhatCanBeImported(t *testing.T) {
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := tftest.WithProvider(t, plainKafka(fake))
+	fake, w := onFake(t)
 	w.Converge(accessOf("a", "User:a", `topics = { read = ["x"] }`) +
 		accessOf("b", "User:CN=b|c", "host = \"10.0.0.1\"\n  permission = \"deny\"\n  cluster = [\"all\"]"))
-	got, said := listed(t, fake, "kafkastorage_access", 0, nil)
-	if !slices.Equal(got, []string{"User:CN=b|c|10.0.0.1|deny", "User:a"}) || said > 0 {
-		t.Error(got, said)
+	got, diagnostics := listed(t, fake, "kafkastorage_access", 0, nil)
+	if !slices.Equal(got, []string{"User:CN=b|c|10.0.0.1|deny", "User:a"}) || diagnostics > 0 {
+		t.Error(got, diagnostics)
 	}
 	for address, id := range map[string]string{"kafkastorage_access.a": "User:a", "kafkastorage_access.b": got[0]} {
 		w.MustRun(tftest.Success, "state", "rm", address)
@@ -200,56 +279,9 @@ func TestAccessList_FindsWhatCanBeImported(t *testing.T) {
 	w.Plan(tftest.NoChanges)
 	w.MustRun(tftest.Success, "state", "rm", "kafkastorage_access.a")
 	w.MustRun(tftest.Failure, "import", "-no-color", "kafkastorage_access.a", "User:nobody").
-		Contains(t, "Access to import was not found")
+		Contains(t, "No ACLs to import")
 }
 
-// The module of the guide works, for applications that share a topic and for one that has none.
-func TestDocs_AccessModule(t *testing.T) {
-	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := tftest.WithProvider(t, plainKafka(fake))
-	module, _, _ := strings.Cut(blocksOf(docs("guides/access.md"), "hcl")[1], "\nremoved {")
-	_, module, _ = strings.Cut(module, "\n}\n") // the old provider is not here
-	if err := os.Mkdir(filepath.Join(w.Dir, "app"), 0o700); err != nil {
-		t.Fatal(err)
-	}
-	w.WriteFiles(map[string]string{"app/main.tf": tftest.RequiredProviders + module})
-	w.Write(`module "app" {
-  source   = "./app"
-  for_each = { a = ["orders"], b = ["orders", "paid"], c = [] }
-  name     = each.key
-  consumes = each.value
-  produces = ["${each.key}.*"]
-  groups   = [each.key]
-}
-`)
-	w.MustRun(tftest.Success, "get", "-no-color")
-	w.Apply(tftest.Success)
-	w.Plan(tftest.NoChanges).Omits(t, "Warning")
-	if got := known(kafkatest.ACLs(t.Context(), fake.Bootstrap())); len(got) != 9 {
-		t.Errorf("%d ACLs, want 3 reads, 3 prefixes and 3 groups: %v", len(got), got)
-	}
-}
-
-// The guide closes an open cluster without a warning, so without a topic or this login that loses what it needs.
-func TestDocs_ClosingAnOpenCluster(t *testing.T) {
-	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
-		Shown: map[string]string{"allow.everyone.if.no.acl.found": "true"},
-	})
-	fake.CreateTopic(t, "orders", 1, nil)
-	w := tftest.WithProvider(t, plainKafka(fake))
-	_, everybody, _ := strings.Cut(docs("guides/access.md"), "```terraform\n   ")
-	everybody, _, _ = strings.Cut(everybody, "```")
-	clients := accessOf("app", "User:app", `topics = { read = ["orders"] }`) +
-		accessOf("own", "User:ANONYMOUS", `cluster = ["alter"]`)
-	for _, step := range []string{everybody, everybody + clients, clients} {
-		w.Write(step)
-		w.Apply(tftest.Success).Omits(t, "Warning")
-	}
-}
-
-// The page of the data source shows what these ACLs come to.
 func TestDocs_AccessSummary(t *testing.T) {
 	t.Parallel()
 	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
@@ -264,17 +296,15 @@ func TestDocs_AccessSummary(t *testing.T) {
 	}
 	w.Converge(denied)
 	w.Write(denied + blocksOf(page, "terraform")[0])
-	w.Plan(tftest.Changes).Contains(t, "allow nobody anything")
+	w.Plan(tftest.Changes).Contains(t, "allow no operations")
 }
 
-// One error is enough for a cluster without an authorizer, however many resources there are.
-func TestAccess_SaysOnceThatThereAreNoACLs(t *testing.T) {
+func TestAccess_ReportsAMissingAuthorizerOnce(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := tftest.WithProvider(t, plainKafka(fake))
+	fake, w := onFake(t)
 	both := accessOf("a", "User:a", `topics = { read = ["x"] }`) + accessOf("b", "User:b", `topics = { read = ["x"] }`)
 	w.Converge(both)
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeACLs", Code: "SECURITY_DISABLED"})
-	w.ExpectError(both, "The cluster uses no ACLs", "authorizer.class.name")
-	w.ExpectError(both+accessOf("c", "User:c", `topics = { read = ["x"] }`), "The cluster uses no ACLs")
+	w.ExpectError(both, "Cluster has no authorizer", "authorizer.class.name")
+	w.ExpectError(both+accessOf("c", "User:c", `topics = { read = ["x"] }`), "Cluster has no authorizer")
 }

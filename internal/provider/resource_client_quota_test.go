@@ -12,17 +12,19 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-const (
-	titleQuotaExists = "Client quota exists already"
-	titleDeadQuota   = "Quota of client ids reaches nobody"
-)
+const titleQuotaExists = "Client quota already exists"
 
-// clientQuota is one quota.
+// userQuota returns a block with a user's producer_byte_rate and the additional arguments in body.
+func userQuota(label, user string, rate any, body string) string {
+	return clientQuota(label, fmt.Sprintf("user = %q\n  producer_byte_rate = %v\n  %s", user, rate, body))
+}
+
+// clientQuota returns a kafkastorage_client_quota block.
 func clientQuota(label, body string) string {
 	return fmt.Sprintf("resource \"kafkastorage_client_quota\" %q {\n  %s\n}\n", label, body)
 }
 
-// A quota changes in place, also for whom it is, and leaves the rates of others alone.
+// Even the entity changes in place, and the rates of another resource are unaffected.
 func TestClientQuota_ChangesInPlace(t *testing.T) {
 	t.Parallel()
 	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
@@ -35,71 +37,78 @@ func TestClientQuota_ChangesInPlace(t *testing.T) {
 		"user = \"orders\"\n  client_id = \"app\"\n  producer_byte_rate = 9007199254740992",
 		"ip = \"10.0.0.1\"\n  connection_creation_rate = 5",
 	} {
-		w.Write(other + clientQuota("a", body))
-		w.Plan(tftest.Changes).Contains(t, "0 to add, 1 to change, 0 to destroy")
-		w.Converge(other + clientQuota("a", body))
+		w.ApplyConfig(other+clientQuota("a", body)).Contains(t, "0 to add, 1 to change, 0 to destroy")
+		w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	}
-	w.Converge(other + clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1\n  "+createFirst))
-	w.Apply(tftest.Success, "-replace=kafkastorage_client_quota.a")
-	w.Plan(tftest.NoChanges)
-	w.Taint("kafkastorage_client_quota.a")
-	w.Apply(tftest.Success)
 	w.Converge(other)
-	w.Destroy(tftest.Success)
 }
 
-// What Kafka would accept in silence is an error at plan, or a warning where a rate can reach nobody.
-func TestClientQuota_Refusals(t *testing.T) {
+func TestClientQuota_PlanChecks(t *testing.T) {
 	t.Parallel()
+	const invalid, mistyped, missing = "Error: Invalid client quota", "Warning: Name may be", "Error: Missing Attribute"
+	const rate = "producer_byte_rate = 1"
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := tftest.WithProvider(t, plainKafka(fake))
-	a := clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1000")
-	w.Converge(a)
-	for _, test := range []struct{ configuration, title, says string }{
-		{
-			a + clientQuota("b", "user = \"User:billing\"\n  producer_byte_rate = 1"),
-			"Client quota would match nobody", `user = "billing"`,
-		},
-		{a + clientQuota("b", "user = \"billing\""), "Client quota is incomplete", "producer_byte_rate"},
-		{
-			a + clientQuota("b", "user = \"orders\"\n  producer_byte_rate = 1"),
-			titleTwoResources, "producer_byte_rate of user orders",
-		},
-		{a + clientQuota("b", "producer_byte_rate = 1"), "Client quota is incomplete", "client_id"},
-		{a + clientQuota("b", "user = \"\"\n  producer_byte_rate = 1"), "Invalid Attribute Value Length", "user"},
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), `plan_validation = "offline"`))
+
+	for name, test := range map[string]struct{ entity, rate, title, detail string }{
+		"principal":    {`user = "User:b"`, rate, "Error: Client quota would not match any user", `user = "b"`},
+		"no rate":      {`user = "b"`, "", missing, "producer_byte_rate"},
+		"no entity":    {"", rate, missing, "client_id"},
+		"empty user":   {`user = ""`, rate, "Error: Invalid Attribute Value Length", "user"},
+		"duplicate":    {`user = "a"`, rate, "Error: Two resources manage the same client quota", "rate of user a"},
+		"zero":         {`user = "b"`, "producer_byte_rate = 0", invalid, "greater than 0"},
+		"fraction":     {`user = "b"`, "producer_byte_rate = 0.5", invalid, "whole number"},
+		"wrong entity": {`ip = "10.0.0.1"`, rate, invalid, "requires user or client_id"},
+		"asterisk":     {`user = "*"`, rate, mistyped, `"<default>"`},
+		"default":      {`client_id = "default"`, rate, mistyped, `"<default>"`},
 	} {
-		w.ExpectError(test.configuration, test.title, test.says)
+		t.Run(name, func(t *testing.T) {
+			configuration := userQuota("a", "a", 1, "") + clientQuota("b", test.entity+"\n"+test.rate)
+			w.For(t).ExpectPlan(configuration, test.title, test.detail)
+		})
 	}
-	w.Write(forget("kafkastorage_client_quota.a"))
-	w.Apply(tftest.Success)
-	other := clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 2000")
-	w.ExpectError(other, titleQuotaExists, "1000", "adopt_existing")
-	w.Write(
-		unknownUntilApply(
-			"l",
-			"2000",
-		) + clientQuota(
-			"a",
-			"user = \"orders\"\n  producer_byte_rate = terraform_data.l.output",
-		),
-	)
-	w.Apply(tftest.Failure).Contains(t, titleQuotaExists)
-	w.Converge(a) // the same value is taken over
-
-	client := clientQuota("c", "client_id = \"app\"\n  producer_byte_rate = 1000")
-	w.Write(a + client + clientQuota("d", "user = \"<default>\"\n  consumer_byte_rate = 1000"))
-	w.Plan(tftest.Changes).Omits(t, "Warning")
-	both := a + client + clientQuota("d", "user = \"<default>\"\n  producer_byte_rate = 1000")
-	w.Write(both)
-	w.Plan(tftest.Changes).Contains(t, titleDeadQuota)
-	w.Apply(tftest.Success)
-	w.Plan(tftest.NoChanges).Omits(t, "Warning")
-
-	fake.Fail(t, kafkatest.Fault{Request: "DescribeClientQuotas", Code: "UNSUPPORTED_VERSION"})
-	w.Plan(tftest.Failure).Contains(t, "Client quotas cannot be read", "a later Kafka")
 }
 
-// An import takes an entity over by the ids of kafka_quota and by our own, with all of its rates.
+func TestClientQuota_Adoption(t *testing.T) {
+	t.Parallel()
+	fake, w := onFake(t)
+	tftest.WithProvider(t, plainKafka(fake)).ApplyConfig(userQuota("a", "orders", 5000, ""))
+
+	w.Env["KAFKASTORAGE_ADOPT_EXISTING"] = "true"
+	w.ExpectPlan(userQuota("a", "orders", 10, ""), "Warning: Existing client quota", "from 5000 to 10")
+	delete(w.Env, "KAFKASTORAGE_ADOPT_EXISTING")
+	w.ExpectError(userQuota("a", "orders", 10, ""), titleQuotaExists, "5000", "adopt_existing")
+
+	w.Write(unknownUntilApply("l", "10") + userQuota("a", "orders", "terraform_data.l.output", ""))
+	w.Apply(tftest.Failure).Contains(t, titleQuotaExists)
+	w.Converge(userQuota("a", "orders", 5000, "")) // an equal value needs no consent
+}
+
+func TestClientQuota_DefaultUserOverridesClientID(t *testing.T) {
+	t.Parallel()
+	_, w := onFake(t)
+	client := clientQuota("c", "client_id = \"app\"\n  producer_byte_rate = 1000")
+	w.ExpectPlan(client + clientQuota("d", "user = \"<default>\"\n  consumer_byte_rate = 1000"))
+
+	w.ApplyConfig(client+userQuota("d", "<default>", 1000, "")).Contains(t, "overridden by the default user quota")
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
+}
+
+func TestClientQuota_IgnoresUnknownEntityTypes(t *testing.T) {
+	t.Parallel()
+	fake, w := onFake(t)
+	fake.ListPrefixQuota()
+	w.ExpectPlan(clientQuota("c", "client_id = \"app\"\n  producer_byte_rate = 1000"))
+}
+
+func TestClientQuota_UnsupportedByTheCluster(t *testing.T) {
+	t.Parallel()
+	fake, w := onFake(t)
+	fake.Fail(t, kafkatest.Fault{Request: "DescribeClientQuotas", Code: "UNSUPPORTED_VERSION"})
+	w.ExpectError(userQuota("a", "orders", 1, ""), "Cannot read client quotas", "Upgrade Kafka")
+}
+
+// An import includes all rates of the entity, and accepts the IDs of kafka_quota.
 func TestClientQuota_Import(t *testing.T) {
 	t.Parallel()
 	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
@@ -109,26 +118,25 @@ func TestClientQuota_Import(t *testing.T) {
 		"<default>|client-id":    `client_id = "<default>"`,
 		"or|user|ders|client-id": "user = \"or\"\n  client_id = \"ders\"",
 		"10.0.0.1|ip":            `ip = "10.0.0.1"`,
+		"my-entity-default|user": `user = "my-entity-default"`,
 		"a|b|user":               `user = "a|b"`,
 	} {
 		rates := "\n  producer_byte_rate = 1\n  consumer_byte_rate = 2"
 		if entity[:2] == "ip" {
 			rates = "\n  connection_creation_rate = 1"
 		}
-		w.Converge(clientQuota("a", entity+rates))
+		w.ApplyConfig(clientQuota("a", entity+rates))
 		w.MustRun(tftest.Success, "state", "rm", "kafkastorage_client_quota.a")
 		w.MustRun(tftest.Success, "import", "-no-color", "kafkastorage_client_quota.a", id)
 		w.Plan(tftest.NoChanges)
 	}
 	w.MustRun(tftest.Success, "state", "rm", "kafkastorage_client_quota.a")
 	w.MustRun(tftest.Failure, "import", "-no-color", "kafkastorage_client_quota.a", "orders").
-		Contains(t, "Invalid import id")
+		Contains(t, "Invalid import ID")
 }
 
-// A list block finds all credentials and all client quotas, each with what an import of it needs.
-func TestClientQuota_Lists(t *testing.T) {
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	w := tftest.WithProvider(t, plainKafka(fake))
+func TestList_CredentialsAndClientQuotas(t *testing.T) {
+	fake, w := onFake(t)
 	w.Converge(user("a", "orders", "512", `password = "first"`) + user("b", "billing", "256", `password = "second"`) +
 		clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1") +
 		clientQuota("b", "client_id = \"<default>\"\n  producer_byte_rate = 1"))
@@ -136,8 +144,8 @@ func TestClientQuota_Lists(t *testing.T) {
 		"kafkastorage_scram_credential": {`"billing" (SCRAM-SHA-256)`, `"orders" (SCRAM-SHA-512)`},
 		"kafkastorage_client_quota":     {"client-id <default>", "user orders"},
 	} {
-		if got, said := listed(t, fake, kind, 0, nil); !slices.Equal(got, want) || said != 0 {
-			t.Errorf("%s: %q, with %d messages", kind, got, said)
+		if got, diagnostics := listed(t, fake, kind, 0, nil); !slices.Equal(got, want) || diagnostics != 0 {
+			t.Errorf("%s: %q, with %d messages", kind, got, diagnostics)
 		}
 		if got, _ := listed(t, fake, kind, 1, nil); !slices.Equal(got, want[:1]) {
 			t.Errorf("one %s: %q", kind, got)

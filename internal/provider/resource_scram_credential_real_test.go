@@ -7,15 +7,16 @@ package provider_test
 
 import (
 	"context"
+	"slices"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// A client writes on while its password changes, and needs the new one to log in again. While names and mechanisms
-// change, no user is ever without a credential, and no client without its quota.
-func TestRealScramCredential_LocksNobodyOut(t *testing.T) {
+// A connected producer is unaffected by a password rotation. During a rename, there is never a moment without a
+// credential or a quota.
+func TestRealScramCredential_ChangesWithoutInterruption(t *testing.T) {
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "t", Partitions: 1})
 	c.SetGrants(t, "orders", kafkatest.Grant{Operations: []string{"Write"}, TopicPrefix: "t"})
@@ -24,12 +25,12 @@ func TestRealScramCredential_LocksNobodyOut(t *testing.T) {
 	w.Converge(quota + user("a", "orders", "512", written("first", 1)))
 	c.Settle(t)
 	writer := c.ClientAs(t, "orders", "first")
-	written1 := c.during(func(ctx context.Context) error { return writer.Produce(ctx, "t", "record") }, func() {
+	produced := c.during(func(ctx context.Context) error { return writer.Produce(ctx, "t", "record") }, func() {
 		w.Converge(quota + user("a", "orders", "512", written("second", 2)))
 		c.Settle(t)
 	})
 	if err := c.ClientAs(t, "orders", "first").Produce(t.Context(), "t", "record"); err == nil {
-		t.Error("the old password still logs in")
+		t.Error("the old password still authenticates")
 	}
 	c.do(func(ctx context.Context) error { return c.ClientAs(t, "orders", "second").Produce(ctx, "t", "record") })
 
@@ -37,7 +38,7 @@ func TestRealScramCredential_LocksNobodyOut(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	looked := c.during(func(ctx context.Context) error {
+	polled := c.during(func(ctx context.Context) error {
 		hasCredentials, hasQuotas, err := c.client.Accounts(ctx)
 		if err == nil && (hasCredentials < credentials || hasQuotas < quotas) {
 			t.Errorf("%d of %d credentials, %d of %d quotas", hasCredentials, credentials, hasQuotas, quotas)
@@ -49,11 +50,11 @@ func TestRealScramCredential_LocksNobodyOut(t *testing.T) {
 		w.Converge(clientQuota("a", "client_id = \"billing\"\n  consumer_byte_rate = 200000000") +
 			user("a", "billing", "256", written("second", 2)))
 	})
-	t.Logf("written %d times while the password changed; looked %d times", written1, looked)
+	t.Logf("produced %d records during the rotation; polled %d times", produced, polled)
 	w.Destroy(tftest.Success)
 }
 
-// during does one thing again and again while another one runs, and returns how often.
+// during calls again in a loop until run returns, and counts the calls.
 func (c secureCluster) during(again func(context.Context) error, run func()) (times int) {
 	c.t.Helper()
 	stop, done := make(chan struct{}), make(chan struct{})
@@ -77,25 +78,52 @@ func (c secureCluster) during(again func(context.Context) error, run func()) (ti
 	return times
 }
 
-// A missing right, and what the broker would refuse, are errors at plan.
-func TestRealScramCredential_MissingRights(t *testing.T) {
+func TestRealScramCredential_PlanFindsMissingPermissions(t *testing.T) {
 	c := freshSecure(t)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 	describes := kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}}
 	c.SetGrants(t, kafkatest.UserWriter, describes)
-	w.ExpectError(user("a", "orders", "512", written("first", 1)), "Kafka refuses to change the user",
+	w.ExpectError(user("a", "orders", "512", written("first", 1)), "Cannot change the SCRAM credential",
 		"--allow-principal User:writer --operation Alter --cluster")
 	quota := clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 1000")
-	w.ExpectError(quota, "Kafka refuses the client quota", "--operation AlterConfigs --cluster")
+	w.ExpectError(quota, "Cannot change the client quota", "--operation AlterConfigs --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"Alter", "AlterConfigs"}})
 	w.ExpectError(clientQuota("a", "ip = \"10.0.0.0/8\"\n  connection_creation_rate = 1"),
-		"Kafka refuses the client quota").
+		"Cannot change the client quota").
 		Omits(t, "client library")
-	w.ExpectError(clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 0.5"), "Kafka refuses the client quota")
+	w.ExpectError(clientQuota("a", "user = \"orders\"\n  producer_byte_rate = 0.5"), "Invalid client quota")
 	w.Converge(quota + user("a", "orders", "512", written("first", 1)))
 	c.SetGrants(t, kafkatest.UserWriter)
 	w.Plan(tftest.Failure).
-		Contains(t, "Users cannot be read", "Client quotas cannot be read", "--operation DescribeConfigs --cluster")
+		Contains(t, "Cannot read SCRAM credentials", "Cannot read client quotas",
+			"--operation DescribeConfigs --cluster")
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"Alter", "AlterConfigs"}})
 	w.Destroy(tftest.Success)
+}
+
+func TestRealScramCredential_RenameAndDestroyEndAuthentication(t *testing.T) {
+	c := freshSecure(t)
+	w := tftest.WithProvider(t, plainKafka(c))
+	auditor := kafkatest.NewSASLAuditor(t, c.Address(kafkatest.ListenerSASL))
+	expectUsers := func(want ...string) {
+		t.Helper()
+		c.Settle(t)
+		rejected := func(name string) bool { return !auditor.Authenticates(name, "secret") }
+		expectObjects(t, slices.DeleteFunc([]string{"new", "old"}, rejected), want...)
+	}
+
+	for _, name := range []string{"old", "new"} {
+		w.ApplyConfig(user("a", name, "512", `password = "secret"`))
+		expectUsers(name)
+	}
+
+	c.SetGrants(t, "new", kafkatest.Grant{Operations: []string{"Alter", "DescribeConfigs"}})
+	defer c.SetGrants(t, "new")
+	w.Header = c.provider(kafkatest.ListenerSASL, noTLS+login("scram-sha-512", "new", "secret"))
+	w.ExpectError("", "Terraform would lock itself out", `"new" (SCRAM-SHA-512)`)
+	w.ExpectPlan(user("a", "new", "512", `password = "other"`), "Warning: The provider's own password changes")
+
+	w.Header = plainKafka(c)
+	w.ApplyConfig("")
+	expectUsers()
 }

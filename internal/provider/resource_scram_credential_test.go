@@ -15,11 +15,9 @@ import (
 )
 
 const (
-	titleSendsPassword = "Password of an existing user is set"
-	titleNoPassword    = "Password is missing, or there are two"
-	titleUserExists    = "User exists already"
-	titleTwoResources  = "Two resources for the same user or client"
-	titleElsewhere     = "Users are not managed through Kafka here"
+	titleSendsPassword = "Password of an existing user will be overwritten"
+	titleNoPassword    = "Set exactly one of password and password_wo"
+	titleUserExists    = "User already exists"
 	createFirst        = "lifecycle { create_before_destroy = true }"
 	userA              = "kafkastorage_scram_credential.a"
 )
@@ -33,25 +31,25 @@ func init() {
 	}
 }
 
-// onWriteOnly is a workspace on a Terraform that has write-only attributes.
+// onWriteOnly returns a workspace, or skips the test if Terraform lacks write-only arguments.
 func onWriteOnly(t *testing.T, head string) *tftest.Workspace {
 	t.Helper()
 	tftest.SkipBelow(t, "1.11.0")
 	return tftest.WithProvider(t, head)
 }
 
-// user is one credential; body is more of it.
+// user returns a kafkastorage_scram_credential block with the additional arguments in body.
 func user(label, name, mechanism, body string) string {
 	return fmt.Sprintf("resource \"kafkastorage_scram_credential\" %q {\n  username  = %q\n"+
 		"  mechanism = \"SCRAM-SHA-%s\"\n  %s\n}\n", label, name, mechanism, body)
 }
 
-// written is a write-only password with its version.
+// written returns the arguments for a write-only password.
 func written(password string, version int) string {
 	return fmt.Sprintf("password_wo = %q\n  password_wo_version = %d", password, version)
 }
 
-// Everything changes in place, and the plan says where it sends a password that it does not show.
+// The plan warns if a change sets the password although the diff does not show a rotation.
 func TestScramCredential_ChangesInPlace(t *testing.T) {
 	t.Parallel()
 	w := onWriteOnly(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
@@ -75,64 +73,68 @@ func TestScramCredential_ChangesInPlace(t *testing.T) {
 		w.Converge(test.configuration)
 	}
 	w.Write(user("a", "billing", "256", "iterations = 8192\n  password_wo = \"third\""))
-	w.Plan(tftest.Changes).Omits(t, titleSendsPassword) // and sends none
-	w.Apply(tftest.Success, "-replace="+userA)
-	w.Plan(tftest.NoChanges)
-	w.Converge(user("a", "billing", "256", "iterations = 8192\n  password_wo = \"third\"\n  "+createFirst))
-	w.Apply(tftest.Success, "-replace="+userA)
-	w.Plan(tftest.NoChanges)
-	w.Taint(userA)
-	w.Apply(tftest.Success)
-	w.Plan(tftest.NoChanges)
-	w.Destroy(tftest.Success)
+	w.Plan(tftest.Changes).Omits(t, titleSendsPassword)
 }
 
-// What Kafka would accept in silence, or refuse only in the apply, is an error at plan, which repeats no password.
-func TestScramCredential_Refusals(t *testing.T) {
+func TestScramCredential_PlanChecks(t *testing.T) {
 	t.Parallel()
+	const secret, conflict = "a-secret", "Error: Two resources manage the same SCRAM credential"
+	const noPassword, password = "Error: " + titleNoPassword, `password = "` + secret + `"` + "\n"
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := onWriteOnly(t, plainKafka(fake))
-	const secret = "a-secret"
-	a, b := user("a", "orders", "256", written(secret, 1)), user("b", "orders", "512", written(secret, 1))
-	w.Converge(a + b)
-	const both = "password = \"" + secret + "\"\n  password_wo = \"" + secret + "\""
-	for _, test := range []struct{ configuration, title, says string }{
-		{
-			user("a", "orders", "512", written(secret, 1)) + user("b", "orders", "256", written(secret, 1)), // swapped
-			titleTwoResources, "moved {",
-		},
-		{a + b + user("c", "orders", "512", written(secret, 1)), titleTwoResources, `"orders" (SCRAM-SHA-512)`},
-		{a + b + user("c", "new", "512", ""), titleNoPassword, `"new" (SCRAM-SHA-512)`},
-		{a + b + user("c", "new", "512", `password = ""`), titleNoPassword, ""},
-		{a + b + user("c", "new", "512", both), titleNoPassword, ""},
-		{user("a", "orders", "256", "iterations = 8192") + b, titleNoPassword, ""},
-		{a + b + user("c", "new", "512", "iterations = 4095\n"+written(secret, 1)), "Invalid Attribute Value", "4096"},
+	a, b := user("a", "orders", "256", password), user("b", "orders", "512", password)
+	w.ApplyConfig(a + b)
+	add := func(name, body string) string { return a + b + user("c", name, "512", body) }
+
+	for name, test := range map[string]struct{ configuration, title, detail string }{
+		"duplicate": {add("orders", password), conflict, `"orders" (SCRAM-SHA-512)`},
+		"renamed":   {a + user("renamed", "orders", "512", password), conflict, "moved {"},
+		"swapped":   {user("a", "orders", "512", password) + user("b", "orders", "256", password), conflict, "mv"},
 	} {
-		w.ExpectError(test.configuration, test.title, test.says).Omits(t, secret)
+		t.Run(name, func(t *testing.T) { // depending on the order, "User already exists" appears too
+			w.For(t).Write(test.configuration)
+			w.For(t).Plan(tftest.Failure).Contains(t, test.title, test.detail)
+		})
 	}
-	w.Write(a + user("renamed", "orders", "512", written(secret, 1)))
-	w.Plan(tftest.Failure).Contains(t, titleTwoResources, "moved {")
-	w.Write(forget("kafkastorage_scram_credential.b") + a)
-	w.Apply(tftest.Success)
-	w.ExpectError(a+b, titleUserExists, `id = "orders|SCRAM-SHA-512"`, "adopt_existing")
-	w.MustRun(tftest.Failure, "import", "-no-color", "kafkastorage_scram_credential.b", "orders|SCRAM-SHA-512|other").
-		Omits(t, `"other"`)
-	w.MustRun(tftest.Success, "import", "-no-color", "kafkastorage_scram_credential.b", "orders|SCRAM-SHA-512")
-	w.Plan(tftest.Changes).Contains(t, titleSendsPassword, "0 to add, 1 to change")
-	w.Write(a + user("b", "orders", "512", ""))
-	w.Plan(tftest.NoChanges)
-	w.Write(forget("kafkastorage_scram_credential.b") + a)
-	w.Apply(tftest.Success)
-	w.Header = providerBlock(fake.Bootstrap(), "adopt_existing = true")
-	w.Write(a + b)
-	w.Plan(tftest.Changes).Contains(t, titleSendsPassword, "1 to add")
-	w.Apply(tftest.Success)
+
+	for name, test := range map[string]struct{ configuration, title, detail string }{
+		"no password":    {add("new", ""), noPassword, `"new" (SCRAM-SHA-512)`},
+		"empty password": {add("new", `password = ""`), noPassword, ""},
+		"both passwords": {add("new", password+written(secret, 1)), noPassword, ""},
+		"new iterations": {user("a", "orders", "256", "iterations = 8192") + b, noPassword, ""},
+		"few iterations": {add("new", password+"iterations = 4095"), "Error: Invalid Attribute Value", "4096"},
+		"newline":        {add("new", written(secret+"\n", 1)), "Warning: Password has leading or", "chomp()"},
+		"principal":      {add("User:bob ", password), "Warning: Name may be mistyped", `mean "bob"`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w.For(t).ExpectPlan(test.configuration, test.title, test.detail).Omits(t, secret)
+		})
+	}
+
 	w.Header = providerBlock(fake.Bootstrap(), "platform = \"msk\"\n  advice = false")
-	w.ExpectError(a+b+user("c", "new", "512", written(secret, 1)), titleElsewhere, "AWS Secrets Manager")
+	w.ExpectError(add("new", password), "Cluster does not support managing SCRAM credentials", "AWS Secrets Manager")
 }
 
-// Nobody's password is replaced in silence, also where the plan does not know the name.
-func TestScramCredential_OfSomebodyElse(t *testing.T) {
+func TestScramCredential_ImportAndAdoption(t *testing.T) {
+	t.Parallel()
+	fake, w := onFake(t)
+	orders := user("a", "orders", "512", `password = "a-secret"`)
+	tftest.WithProvider(t, plainKafka(fake)).ApplyConfig(orders)
+
+	w.Env["KAFKASTORAGE_ADOPT_EXISTING"] = "true"
+	w.ApplyConfig(orders).Contains(t, titleSendsPassword, "1 to add")
+	delete(w.Env, "KAFKASTORAGE_ADOPT_EXISTING")
+	w.MustRun(tftest.Success, "state", "rm", userA)
+
+	w.MustRun(tftest.Failure, "import", "-no-color", userA, "orders|SCRAM-SHA-512|other").Omits(t, `"other"`)
+	w.MustRun(tftest.Success, "import", "-no-color", userA, "orders|SCRAM-SHA-512")
+	w.Plan(tftest.Changes).Contains(t, titleSendsPassword, "0 to add, 1 to change")
+	w.Write(user("a", "orders", "512", ""))
+	w.Plan(tftest.NoChanges)
+	w.Plan(tftest.Failure, "-replace="+userA).Contains(t, titleNoPassword)
+}
+
+func TestScramCredential_RenameOntoAnExistingUser(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	const name, password = `corp\"$${x}`, `password = "a-secret"`
@@ -144,13 +146,13 @@ func TestScramCredential_OfSomebodyElse(t *testing.T) {
 	w.Apply(tftest.Failure).Contains(t, "User is not known until apply", titleUserExists)
 }
 
-// A password that Terraform does not store is in no file, plan or log; one that it stores is in no log.
+// No password appears in logs, and a write-only one appears in neither the plan nor the state.
 func TestScramCredential_KeepsPasswordsSecret(t *testing.T) {
 	t.Parallel()
 	const secret = "a-secret"
 	w := onWriteOnly(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
 	w.Env["TF_LOG"], w.Env["TF_LOG_PATH"] = "TRACE", filepath.Join(w.Dir, "log")
-	for _, way := range []struct {
+	for _, test := range []struct {
 		variable, body string
 		stored         bool
 	}{
@@ -158,16 +160,16 @@ func TestScramCredential_KeepsPasswordsSecret(t *testing.T) {
 		{"sensitive", "password = var.secret", true},
 	} {
 		w.Env["TF_VAR_secret"] = secret
-		variable := "variable \"secret\" {\n  type = string\n  " + way.variable + " = true\n}\n"
-		w.Write(variable + user("a", "orders", "512", way.body))
-		said := w.MustRun(tftest.Changes, "plan", "-no-color", "-detailed-exitcode", "-out=plan.tfplan").Text
+		variable := "variable \"secret\" {\n  type = string\n  " + test.variable + " = true\n}\n"
+		w.Write(variable + user("a", "orders", "512", test.body))
+		output := w.MustRun(tftest.Changes, "plan", "-no-color", "-detailed-exitcode", "-out=plan.tfplan").Text
 		shown := w.MustRun(tftest.Success, "show", "-json", "plan.tfplan").Text
-		said += w.MustRun(tftest.Success, "apply", "-no-color", "plan.tfplan").Text
-		if strings.Contains(said+readText(w.Env["TF_LOG_PATH"]), secret) {
-			t.Errorf("%s: the password is in the output or the log", way.variable)
+		output += w.MustRun(tftest.Success, "apply", "-no-color", "plan.tfplan").Text
+		if strings.Contains(output+readText(w.Env["TF_LOG_PATH"]), secret) {
+			t.Errorf("%s: the password is in the output or the log", test.variable)
 		}
-		if strings.Contains(shown, secret) != way.stored || stores(w, secret) != way.stored {
-			t.Errorf("%s: the password is in a file: %t", way.variable, !way.stored)
+		if strings.Contains(shown, secret) != test.stored || stores(w, secret) != test.stored {
+			t.Errorf("%s: the password is in a file: %t", test.variable, !test.stored)
 		}
 	}
 }

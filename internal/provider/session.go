@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
@@ -29,14 +30,18 @@ type session struct {
 	mayBeApplying bool          // see applies
 	topics        *nameUse      // of kafkastorage_topic
 	tiers         *nameUse      // of kafkastorage_topic_tiered_storage
-	clients       *nameUse      // of access, credentials and client quotas
-	access        accessCalls   // what the calls that concern ACLs share
+	hasRefreshed  atomic.Bool   // an ACL, credential or quota has been refreshed
 
 	reporter  *reporter
 	guard     *topicGuard
 	limiter   *storageLimiter
 	validator *brokerValidator
 	loss      *lossChecker
+
+	acls         *aclManager
+	credentials  *credentialManager
+	clientQuotas *clientQuotaManager
+	replacements *replacementMarkers
 
 	mu      sync.Mutex
 	cluster *cluster
@@ -62,7 +67,6 @@ func newSession(settings providerconfig.Settings, version string, mayBeApplying 
 		mayBeApplying: mayBeApplying,
 		topics:        newNameUse(),
 		tiers:         newNameUse(),
-		clients:       newNameUse(),
 	}
 	s.reporter = &reporter{session: s, told: map[string]bool{}}
 	s.guard = &topicGuard{session: s}
@@ -70,16 +74,21 @@ func newSession(settings providerconfig.Settings, version string, mayBeApplying 
 	s.validator = &brokerValidator{session: s}
 	s.loss = &lossChecker{session: s}
 
-	if settings.Unknown || len(settings.Kafka.Servers) == 0 {
-		return s, nil
+	if !settings.Unknown && len(settings.Kafka.Servers) > 0 {
+		settings.Kafka.Version = version
+		client, err := kafka.New(settings.Kafka)
+		if err != nil {
+			return nil, fmt.Errorf("provider configuration: %w", err)
+		}
+		s.client = client
 	}
-	settings.Kafka.Version = version
-	client, err := kafka.New(settings.Kafka)
-	if err != nil {
-		return nil, fmt.Errorf("provider configuration: %w", err)
-	}
-	s.client = client
-	s.access.Access = client.Access()
+
+	admin := clusterAdmin{session: s, authorizer: kafka.NewAuthorizer(s.client)}
+	accounts := kafka.NewAccounts(s.client)
+	s.acls = newACLManager(admin)
+	s.credentials = newCredentialManager(admin, accounts)
+	s.clientQuotas = newClientQuotaManager(admin, accounts)
+	s.replacements = loadReplacementMarkers(settings.Kafka.Servers)
 	return s, nil
 }
 
@@ -121,7 +130,7 @@ func (s *session) open(ctx context.Context) (*cluster, error) {
 // applies guesses whether this process applies a plan; the plugin protocol does not say. The guess can be wrong in both
 // directions, so use it only to avoid repeating a message of the plan, never to allow a change.
 func (s *session) applies() bool {
-	return s.mayBeApplying && !s.topics.refreshes() && !s.clients.refreshes()
+	return s.mayBeApplying && !s.topics.refreshes() && !s.hasRefreshed.Load()
 }
 
 // plan records what a call plans for a topic, and returns all that is planned for it so far.

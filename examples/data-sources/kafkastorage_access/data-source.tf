@@ -2,7 +2,7 @@ data "kafkastorage_access" "orders" {
   topic = "orders.created"
 }
 
-# Who may do what, a line for each client.
+# The effective permissions, one line for each principal and host.
 output "access_to_orders" {
   value = data.kafkastorage_access.orders.summary
 }

@@ -1,4 +1,4 @@
-# 1 MiB/s for every user, and more for some.
+# A default of 1 MiB/s for each user, and 5 MiB/s for the user "orders".
 resource "kafkastorage_client_quota" "users" {
   for_each = { "<default>" = 1048576, orders = 5242880 }
 
@@ -6,7 +6,7 @@ resource "kafkastorage_client_quota" "users" {
   producer_byte_rate = each.value
 }
 
-# A client of that user, which also may not keep the brokers busy.
+# Limits the fetch rate and request time of one client of that user.
 resource "kafkastorage_client_quota" "export" {
   user               = "orders"
   client_id          = "nightly-export"

@@ -1,11 +1,11 @@
 variable "orders_password" {
   type      = string
-  ephemeral = true # in no plan and in no state
+  ephemeral = true # not stored in plans or the state
 }
 
 resource "kafkastorage_scram_credential" "orders" {
   username            = "orders"
   mechanism           = "SCRAM-SHA-512"
   password_wo         = var.orders_password
-  password_wo_version = 1 # another one sends the password again
+  password_wo_version = 1 # change this value to rotate the password
 }

@@ -1,0 +1,75 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package access
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+)
+
+const wildcardHint = `An asterisk is a wildcard only on its own or at the end of a prefix, as in "orders.*".`
+
+var (
+	userPrefixes      = regexp.MustCompile(`^(?i:user\s*:\s*)+`)
+	distinguishedName = regexp.MustCompile(`^[A-Za-z0-9.]+ *=`)
+	// dnAttribute matches one attribute of a distinguished name and the separator after it. Its value may contain
+	// escaped characters and quoted strings.
+	dnAttribute = regexp.MustCompile(` *([A-Za-z0-9.]+) *= *((?:\\.|"[^"]*"|[^,+\\"])*?) *([,+]|$)`)
+)
+
+// likelyUser returns the user name that was probably intended. Kafka derives the name of an mTLS client with
+// X500Principal.getName, whose RFC 2253 format has no spaces around separators.
+func likelyUser(name string) string {
+	name = userPrefixes.ReplaceAllString(strings.TrimSpace(name), "")
+	if distinguishedName.MatchString(name) {
+		return dnAttribute.ReplaceAllString(name, "$1=$2$3")
+	}
+	return name
+}
+
+// CheckPrincipalSpelling warns about a principal that is valid but probably mistyped.
+func CheckPrincipalSpelling(principal string) []problem.Problem {
+	kind, name, _ := strings.Cut(principal, ":")
+	if likely := strings.TrimSpace(kind) + ":" + likelyUser(name); likely != principal {
+		return Suggest("principal", principal, likely)
+	}
+
+	// The common name of a wildcard certificate contains a literal asterisk.
+	if name != Wildcard && strings.Contains(strings.ReplaceAll(name, "=*.", ""), "*") {
+		return []problem.Problem{problem.Warnf("principal", titleMistyped,
+			"Kafka matches the asterisk in %q literally. Use one resource for each principal, or %q for all.",
+			principal, AnyPrincipal)}
+	}
+	return nil
+}
+
+// CheckUserSpelling warns about a user name that is valid but probably mistyped.
+func CheckUserSpelling(attribute, name string) []problem.Problem {
+	return Suggest(attribute, name, likelyUser(name))
+}
+
+func checkNameSpelling(pattern Pattern) []problem.Problem {
+	attribute, text := string(pattern.Type), pattern.Text()
+	if trimmed := strings.TrimSpace(text); trimmed != text {
+		return Suggest(attribute, text, trimmed)
+	}
+	if strings.Contains(strings.TrimSuffix(text, "*"), "*") {
+		return []problem.Problem{problem.Warnf(attribute, titleMistyped,
+			"Kafka matches the asterisk in %q literally. %s", text, wildcardHint)}
+	}
+	return nil
+}
+
+const titleMistyped = "Name may be mistyped"
+
+// Suggest warns if the value of an attribute differs from the likely spelling.
+func Suggest(attribute, value, likely string) []problem.Problem {
+	if value == likely {
+		return nil
+	}
+	return []problem.Problem{problem.Warnf(attribute, titleMistyped,
+		"Kafka uses %q exactly as written. Did you mean %q?", value, likely)}
+}

@@ -1,0 +1,101 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package kafka
+
+import (
+	"context"
+	"strconv"
+	"strings"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
+)
+
+// Authorizer reads the facts that, together with the ACLs, determine the effect of an ACL change.
+// It is safe for concurrent use.
+type Authorizer struct {
+	client                           *Client
+	operations                       once[[]string]
+	topics, groups, transactionalIDs once[[]string]
+}
+
+// NewAuthorizer returns an Authorizer. It does no I/O.
+func NewAuthorizer(client *Client) *Authorizer { return &Authorizer{client: client} }
+
+// ClusterOperations returns the caller's authorized operations on the cluster resource as of the first call, or nil if
+// the broker does not report them.
+func (a *Authorizer) ClusterOperations(ctx context.Context) ([]string, error) {
+	return a.operations.get(func() ([]string, error) {
+		authorized, reported, err := a.client.rightsOnCluster(ctx)
+		if err != nil || !reported {
+			return nil, err
+		}
+
+		operations := []string{}
+		for code, operation := range aclOperations {
+			if authorized.Grants(Operation(code)) {
+				operations = append(operations, operation)
+			}
+		}
+		return operations, nil
+	})
+}
+
+// Default reads allow.everyone.if.no.acl.found from a broker.
+func (a *Authorizer) Default(ctx context.Context) (access.Default, error) {
+	const setting = "allow.everyone.if.no.acl.found"
+	brokers, err := a.client.liveBrokers(ctx)
+	if err != nil || len(brokers) == 0 {
+		return access.DefaultUnknown, err
+	}
+
+	request := kmsg.NewPtrDescribeConfigsRequest()
+	request.Resources = []kmsg.DescribeConfigsRequestResource{{
+		ResourceType: kmsg.ConfigResourceTypeBroker,
+		ResourceName: strconv.FormatInt(brokers[0].ID, 10),
+		ConfigNames:  []string{setting},
+	}}
+	response, _, err := answerTo[*kmsg.DescribeConfigsResponse](ctx, a.client, request)
+	if err != nil || len(response.Resources) != 1 || response.Resources[0].ErrorCode != 0 {
+		return access.DefaultUnknown, err
+	}
+
+	for _, config := range response.Resources[0].Configs {
+		if config.Name == setting && (config.Value == nil || strings.EqualFold(*config.Value, "true")) {
+			return access.DefaultMayAllow, nil
+		}
+	}
+	return access.DefaultDeny, nil
+}
+
+// ResourceNames returns the sorted names of the topics, groups or transactional IDs that the caller can see. The
+// result only refines warnings, so a failure yields a partial list instead of an error.
+func (a *Authorizer) ResourceNames(ctx context.Context, kind access.Type) []string {
+	ctx, cancel := a.client.within(ctx, a.client.config.RequestTimeout)
+	defer cancel()
+	admin := kadm.NewClient(a.client.kgo)
+
+	var names []string
+	switch kind {
+	case access.Topics:
+		names, _ = a.topics.get(func() ([]string, error) {
+			topics, err := admin.ListTopics(ctx)
+			return topics.Names(), err
+		})
+	case access.Groups:
+		names, _ = a.groups.get(func() ([]string, error) {
+			groups, err := admin.ListGroups(ctx)
+			return groups.Groups(), err
+		})
+	case access.TransactionalIDs:
+		names, _ = a.transactionalIDs.get(func() ([]string, error) {
+			transactions, err := admin.ListTransactions(ctx, nil, nil)
+			return transactions.TransactionalIDs(), err
+		})
+	default:
+	}
+	return names
+}

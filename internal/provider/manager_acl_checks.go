@@ -1,0 +1,158 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+)
+
+// checkExclusive rejects an exclusive resource beside another resource with the same identity.
+func (m *aclManager) checkExclusive(plan *accessModel) []problem.Problem {
+	if !plan.hasIdentity() {
+		return nil
+	}
+
+	first, found := m.exclusive.LoadOrStore(plan.identity(), plan.isExclusive())
+	if firstIsExclusive, _ := first.(bool); !found || !firstIsExclusive && !plan.isExclusive() {
+		return nil
+	}
+	return []problem.Problem{problem.Errorf("principal", "Exclusive access conflicts with another resource",
+		"Several resources manage ACLs of %s, and one has exclusive = true, so it would delete the ACLs of the "+
+			"others. Merge the resources or remove exclusive.", formatAccessID(plan.identity()))}
+}
+
+// check compares a planned change with the cluster. state is nil for a create, and plan for a destroy.
+func (m *aclManager) check(
+	ctx context.Context, c *cluster, state, plan *accessModel, change ownedChange[access.ACL],
+) []problem.Problem {
+	snapshot, problems := m.snapshot(ctx)
+	if problems != nil {
+		return m.session.reporter.onlyFirst(problems)
+	}
+	unlisted, problems := m.unlisted(ctx, state, plan, change.owned)
+	if problems != nil {
+		return problems
+	}
+
+	effect := access.Change{
+		Added:   access.NewSet(change.gained...).Difference(snapshot),
+		Removed: access.NewSet(slices.Concat(change.released, unlisted)...),
+	}
+	if len(effect.Added)+len(effect.Removed) == 0 {
+		return nil
+	}
+
+	if state == nil { // they may be those of a tainted resource, or of this block under its old name
+		problems = m.owners.planCreate(ctx, unlisted)
+	}
+	if len(effect.Added) > 0 && (state == nil || !state.Principal.Equal(plan.Principal)) {
+		problems = append(problems, access.CheckPrincipalSpelling(plan.Principal.ValueString())...)
+	}
+	return slices.Concat(
+		problems,
+		m.checkAlterPermission(ctx, c, titleACLWrite),
+		access.CheckNew(effect.Added, c.Tiering.Version),
+		m.checkUnlisted(unlisted, state == nil),
+		m.checkSideEffects(ctx, effect),
+	)
+}
+
+// checkUnlisted requires consent to delete ACLs that are in no state, which Terraform's diff cannot show.
+func (m *aclManager) checkUnlisted(unlisted []access.ACL, isNew bool) []problem.Problem {
+	if len(unlisted) == 0 {
+		return nil
+	}
+
+	isReplacement := isNew && len(filterKeys(unlisted, m.owners.isOwn)) == len(unlisted)
+	if isReplacement || m.session.settings.AdoptExisting {
+		return []problem.Problem{problem.Warnf("exclusive", "Exclusive access deletes other ACLs",
+			"To keep these ACLs, add them to the resource:%s", problem.List(unlisted))}
+	}
+	return []problem.Problem{problem.Errorf("exclusive", "Exclusive access would delete other ACLs",
+		"Add these ACLs to the resource, or set adopt_existing = true in the provider block to delete them:%s",
+		problem.List(unlisted))}
+}
+
+func (m *aclManager) checkSideEffects(ctx context.Context, change access.Change) []problem.Problem {
+	review, err := m.startReview(ctx)
+	if err != nil {
+		return m.readFailure(err)
+	}
+
+	problems := review.Check(change, func(kind access.Type) []string { return m.authorizer.ResourceNames(ctx, kind) })
+	const titleIAM = "ACLs do not apply to IAM identities"
+	if m.usesIAM() && m.session.reporter.isFirst(titleIAM) {
+		problems = append(problems, problem.Warnf("", titleIAM,
+			"These ACLs affect only clients that authenticate with mTLS or SCRAM. Use IAM policies for the others."))
+	}
+	return problems
+}
+
+// checkLockOut is the last check before cluster ACLs are deleted. The plan knows neither the order of the deletions,
+// nor that a replacement destroys first.
+func (m *aclManager) checkLockOut(ctx context.Context, deleted access.Set) []problem.Problem {
+	review, err := m.startReview(ctx)
+	if err != nil {
+		return m.readFailure(err)
+	}
+	before, problems := m.matching(ctx, access.Pattern{Type: access.Cluster})
+	if problems != nil {
+		return problems
+	}
+	return review.Caller.CheckLockOut(before, before.Difference(deleted), review.Default)
+}
+
+// startReview returns the review that all resources share.
+func (m *aclManager) startReview(ctx context.Context) (*access.Review, error) {
+	m.reviewMu.Lock()
+	defer m.reviewMu.Unlock()
+	if m.review != nil {
+		return m.review, nil
+	}
+
+	acls, err := m.acls.Snapshot(ctx)
+	if err != nil {
+		return nil, err
+	}
+	authorized, err := m.authorizer.ClusterOperations(ctx)
+	if err != nil {
+		return nil, err
+	}
+	fallback, err := m.authorizer.Default(ctx)
+	if err != nil {
+		return nil, err
+	}
+
+	// Amazon MSK allows by default (Amazon MSK Developer Guide, "Apache Kafka ACLs").
+	platform := m.session.settings.Platform
+	if fallback == access.DefaultUnknown && (platform == reservation.MSK || platform == reservation.MSKExpress) {
+		fallback = access.DefaultMayAllow
+	}
+	caller := access.NewCaller(m.principal(), authorized, acls.OfType(access.Cluster), fallback)
+	if m.usesIAM() {
+		caller.Standing = access.Exempt
+	}
+
+	m.review = access.NewReview(acls, caller, fallback)
+	return m.review, nil
+}
+
+// principal returns the provider's own principal, or "" if the broker derives it from a certificate or a token.
+func (m *aclManager) principal() string {
+	config := m.session.settings.Kafka
+	if config.SASL == nil && (config.TLS == nil || config.TLS.Certificate == "") {
+		return "User:ANONYMOUS"
+	}
+	if user := m.session.settings.Login().User; user != "" {
+		return "User:" + user
+	}
+	return ""
+}
+
+func (m *aclManager) usesIAM() bool { return m.session.settings.Login().Grants == problem.IAM }
