@@ -37,6 +37,7 @@ const (
 	diskExceededIncidentally
 	allowanceUsed
 	diskAtRisk
+	diskAlmostFull
 	replicasAtRisk
 	noDataToCompare
 	ratesAmbiguous

@@ -108,7 +108,9 @@ func scenarios() []scenario {
 
 	uneven := small().with("hot", sized(1, 1, 246), 0, 0).with("a", sized(1, 1, 6), 0, 0)
 	add("existing placement", uneven, reserved, rejected, "on broker 0", change("a", sized(1, 1, 47), 0))
-	add("a disk may fill exactly", uneven, reserved, passes, "", change("a", sized(1, 1, 46), 0))
+	add("a disk at 95 %", uneven, reserved, passes, "", change("a", sized(1, 1, 31), 0))
+	add("a disk at 100 %", uneven, reserved, "warning: Disk will be almost full", "broker 0",
+		change("a", sized(1, 1, 46), 0))
 	add("a replica on every broker", uneven, reserved, rejected, "on broker 0", change("new", sized(1, 3, 37), 0))
 	add("a broker to avoid", uneven, reserved, lucky, "broker 0", change("new", sized(1, 2, 37), 0))
 	add("new replicas avoid their own broker", uneven, reserved, passes, "", change("hot", sized(1, 2, 246), 0))

@@ -155,6 +155,11 @@ func (l *Ledger) fitsTotal() bool {
 	return !l.limit.Exists() || l.growingTopics() == 0 || l.limit.headroom(l.peak(), &l.growth).Sign() >= 0
 }
 
+// safeDisks leaves room on each disk for what producers write between two retention checks.
+func (l *Ledger) safeDisks() *placement {
+	return l.disks.upTo(max(ceilingPercent, l.settings.LimitPercent))
+}
+
 func (l *Ledger) fitsPartitions(b *booking) bool {
 	return l.settings.MaxPartitions == 0 || b.addedPartitions() == 0 || l.partitions <= l.settings.MaxPartitions
 }

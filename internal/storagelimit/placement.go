@@ -15,8 +15,9 @@ import (
 // Finding the best placement of new replicas is bin packing. So the checks are necessary conditions instead: what they
 // reject fits in no placement, and what passes but depends on the placement is reported by atRisk.
 type placement struct {
-	layout *layout
-	loads  []binLoad
+	layout  *layout
+	loads   []binLoad
+	percent int64 // how much of a bin may be used
 
 	unplaced      map[string][]unplacedReplicas // by topic
 	unplacedTotal big.Int
@@ -37,7 +38,7 @@ type binLoad struct {
 
 func newPlacement(l *layout) *placement {
 	p := &placement{
-		layout: l, loads: make([]binLoad, len(l.bins)),
+		layout: l, percent: 100, loads: make([]binLoad, len(l.bins)),
 		unplaced: map[string][]unplacedReplicas{}, pinned: map[int64]*big.Int{},
 	}
 	for i, b := range l.bins {
@@ -100,8 +101,17 @@ func (p *placement) updateRisk(u unplacedReplicas, sign float64) {
 	}
 }
 
+// upTo returns a read-only view in which only a percentage of each bin may be used.
+func (p *placement) upTo(percent int64) *placement {
+	view := *p
+	view.percent = percent
+	return &view
+}
+
+func (p *placement) usable(i int) int64 { return fraction(p.layout.bins[i].size, p.percent, 100) }
+
 func (p *placement) free(i int) int64 {
-	return clamp(remaining(p.layout.bins[i].size, &p.loads[i].total))
+	return clamp(remaining(p.usable(i), &p.loads[i].total))
 }
 
 // freeSpace returns the free space of each bin, and its sum.
@@ -115,8 +125,8 @@ func (p *placement) freeSpace() (free []int64, total int64) {
 
 // overfull returns a bin that overflows and in which a replica has the given kind of growth.
 func (p *placement) overfull(kind growthKind) (int, bool) {
-	for i, b := range p.layout.bins {
-		if p.loads[i].growth[kind] > 0 && clamp(&p.loads[i].total) > b.size {
+	for i := range p.loads {
+		if p.loads[i].growth[kind] > 0 && clamp(&p.loads[i].total) > p.usable(i) {
 			return i, true
 		}
 	}

@@ -79,8 +79,8 @@ func (s search) fits(state plan.State) bool {
 		total = &l.counted
 	}
 	_, overfull := l.disks.overfull(incidentalGrowth)
-	return !(trial.unbounded && l.limit.Exists()) && !l.limit.isExceededBy(total) && l.disks.fits() && !overfull &&
-		l.fitsPartitions(trial) && l.fitsReplicas(trial)
+	return (!trial.unbounded || !l.limit.Exists()) && !l.limit.isExceededBy(total) && l.safeDisks().fits() &&
+		!overfull && l.fitsPartitions(trial) && l.fitsReplicas(trial)
 }
 
 func (s search) fewerPartitions() (int64, bool) {

@@ -24,7 +24,7 @@ func (c *Checker) warnings(b *booking) []problem.Problem {
 		return problems
 	}
 	return slices.Concat(problems, c.warnIncidental(b), c.warnAllowance(b), c.warnDiskPlacement(b),
-		c.warnAmbiguousRates(b), c.warnUnknownGrowth(b))
+		c.warnAlmostFull(b), c.warnAmbiguousRates(b), c.warnUnknownGrowth(b))
 }
 
 // warnIncidental reports what would be errors if the plan asked for the growth.
@@ -75,6 +75,22 @@ func (c *Checker) warnDiskPlacement(b *booking) []problem.Problem {
 		"Kafka places replicas regardless of free space, so topic %q may overfill %s, which has %s available.\n"+
 			"Use more and smaller partitions, lower the retention, or reassign the replicas after the apply.",
 		b.topic.name, l.diskLayout.bins[i], readable(l.disks.free(i)))}
+}
+
+func (c *Checker) warnAlmostFull(b *booking) []problem.Problem {
+	safe := c.ledger.safeDisks()
+	if c.reported[diskAtRisk] != "" || c.reported[diskAlmostFull] != "" || safe.fits() {
+		return nil
+	}
+	c.reported[diskAlmostFull] = b.topic.name
+
+	disk := "a disk"
+	if i, found := safe.overfull(knownGrowth); found {
+		disk = safe.layout.bins[i].String()
+	}
+	return []problem.Problem{problem.Warnf("", "Disk will be almost full",
+		"This plan fills %s to more than %d %%, and writes between two retention checks can fill the rest.\n"+
+			"Use more and smaller partitions, lower the retention, or reassign replicas.", disk, safe.percent)}
 }
 
 func (c *Checker) warnReplicaPlacement(b *booking) []problem.Problem {
