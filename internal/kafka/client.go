@@ -72,6 +72,7 @@ type Client struct {
 	elsewhere    once[map[string]string]
 	disks        once[quota.Disks]
 	deletesAny   once[bool]
+	groups       once[consumerGroups]
 	offsets      once[map[string][]quota.Offsets]
 }
 

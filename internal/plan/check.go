@@ -19,6 +19,7 @@ import (
 func (c *Cluster) Check(change Change) []problem.Problem {
 	problems := slices.Concat(
 		c.checkName(change),
+		c.checkInternal(change),
 		c.checkCounts(change),
 		c.checkInSync(change),
 		c.checkService(change),
@@ -34,10 +35,14 @@ func (c *Cluster) Check(change Change) []problem.Problem {
 	changed := keysOf(change.Settings)
 	rate := change.After.BytesPerSecond
 	changed[topicconfig.Throughput] = rate > 0 && (change.Before == nil || change.Before.BytesPerSecond != rate)
-	problems = append(problems, c.checkTiering(topicconfig.TieredChange{
+	changed[topicconfig.Partitions] = change.changesPartitions()
+
+	found := c.checkTiering(topicconfig.TieredChange{
 		Topic: change.After.Name, Unknown: change.After.Unknown, Changed: changed, MayDelete: consents(change.After),
-		BytesPerSecond: rate / max(change.After.Partitions, 1),
-	}, before, c.Result(change))...)
+		Load: c.loadOf(&change.After), LoadBefore: c.loadOf(change.Before),
+	}, before, c.Result(change))
+	problems = append(problems, explainUnlisted(found, change, c.Result(change))...)
+
 	if change.leavesTiered() {
 		problems = append(problems, problem.Warnf("config", "Tiered settings are no longer managed here",
 			"%q keeps its tiered settings as they are, because remote.storage.enable was removed from config.\n"+
@@ -47,36 +52,43 @@ func (c *Cluster) Check(change Change) []problem.Problem {
 	return problems
 }
 
-// checkName refuses to create what only Kafka creates.
-func (c *Cluster) checkName(change Change) []problem.Problem {
-	name := change.After.Name
-	if change.Before != nil || !topicconfig.IsInternal(name) {
-		return nil
+func (c *Cluster) loadOf(topic *Topic) topicconfig.Load {
+	if topic == nil {
+		return topicconfig.Load{}
 	}
-	return []problem.Problem{problem.Errorf("name", "Topic is internal to Kafka",
-		"%q is created by the brokers themselves. To manage its settings, import it:\n"+
-			"  terraform import ADDRESS '%s'", name, name)}
+
+	partitions, brokers := max(topic.Partitions, 1), max(int64(len(c.BrokerIDs)), 1)
+	return topicconfig.Load{
+		BytesPerSecond:    topic.BytesPerSecond / partitions,
+		ReplicasPerBroker: (partitions*topic.ReplicationFactor + brokers - 1) / brokers,
+	}
 }
 
-// CheckDelete refuses to delete what Kafka depends on.
-func (c *Cluster) CheckDelete(name string) []problem.Problem {
-	if !topicconfig.IsInternal(name) && !c.Topics[name].Internal {
-		return nil
+// explainUnlisted adds to errors why tiered storage settings that were removed from config still apply.
+func explainUnlisted(problems []problem.Problem, change Change, after State) []problem.Problem {
+	if _, listed := change.After.Settings[topicconfig.RemoteStorageEnable]; listed || !after.Own.IsTiered() {
+		return problems
 	}
-	return []problem.Problem{problem.Errorf("", "Topic is internal to Kafka",
-		"%q holds data that the cluster needs, such as offsets or transactions. To stop managing it and keep it:\n"+
-			"  terraform state rm ADDRESS", name)}
+
+	for i := range problems {
+		if problems[i].Severity == problem.Error {
+			problems[i].Detail += "\nTiered storage settings stay in effect when they are removed from config. To " +
+				`disable tiered storage, set "remote.storage.enable" = false and delete_remote_data_on_disable = true.`
+		}
+	}
+	return problems
 }
 
 // checkCounts holds partitions and replicas against what Kafka can do.
 func (c *Cluster) checkCounts(change Change) []problem.Problem {
 	var problems []problem.Problem
 	name, partitions, replicas := change.After.Name, change.After.Partitions, change.After.ReplicationFactor
+	brokers := int64(len(c.BrokerIDs))
 	// Kafka judges new topics itself: it also places replicas on brokers that are restarting, which are not listed.
-	if change.Before != nil && change.changesReplicas() && c.Brokers > 0 && replicas > c.Brokers {
+	if change.Before != nil && change.changesReplicas() && brokers > 0 && replicas > brokers {
 		problems = append(problems, problem.Errorf("replication_factor", "More replicas than brokers",
 			"%q: set replication_factor to at most %d, or wait until more brokers are up. Each holds at most one "+
-				"replica of a partition.", name, c.Brokers))
+				"replica of a partition.", name, brokers))
 	}
 	if change.Before == nil || change.After.Unknown["partitions"] || !change.changesPartitions() {
 		return problems

@@ -11,6 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
@@ -43,17 +44,17 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 	}{
 		{
 			"shorter", "", "retention.ms=86400000", 10 * gib, list(full),
-			"holds 10.0 GiB. With retention.ms = 86400000 (1 d), Kafka deletes up to 6.0 GiB of it. " +
-				`To keep them, set "retention.ms" = "604800000".`,
+			"stores 10.0 GiB. With retention.ms = 86400000 (1 d), Kafka deletes up to 6.0 GiB of it. " +
+				`To keep the records, set "retention.ms" = "604800000".`,
 		},
 		{"shorter, nothing is that old", "", "retention.ms=86400000", 10 * gib, list(young), ""},
 		{
 			"shorter, sizes hidden", "", "retention.ms=86400000", -1, list(full),
-			"holds 1000 records. With retention.ms = 86400000 (1 d), Kafka deletes up to 600 records.",
+			"stores 1000 records. With retention.ms = 86400000 (1 d), Kafka deletes up to 600 records.",
 		},
-		{"shorter, offsets hidden", "", "retention.ms=86400000", 10 * gib, nil, "holds 10.0 GiB."},
+		{"shorter, offsets hidden", "", "retention.ms=86400000", 10 * gib, nil, "stores 10.0 GiB."},
 		{"shorter, offsets hidden", "", "retention.ms=86400000", 10 * gib, nil, "Kafka may delete records."},
-		{"shorter, nothing known", "", "retention.ms=86400000", -1, nil, "may hold data."},
+		{"shorter, nothing known", "", "retention.ms=86400000", -1, nil, "may store data."},
 		{"shorter and empty", "", "retention.ms=86400000", 0, list(gone), ""},
 		{"longer", "retention.ms=86400000", "retention.ms=86400001", 10 * gib, list(full), ""},
 		{"for ever", "", "retention.ms=-1", 10 * gib, list(full), ""},
@@ -61,7 +62,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		{
 			"line removed", "retention.ms=-1", "", 10 * gib, list(full),
 			"With retention.ms = 604800000 (7 d, the cluster's default), Kafka deletes up to 6.0 GiB of it. " +
-				`To keep them, set "retention.ms" = "-1".`,
+				`To keep the records, set "retention.ms" = "-1".`,
 		},
 		{"line removed, default is longer", "retention.ms=5", "", 10 * gib, list(full), ""},
 		{"another spelling", "retention.ms=5", "retention.ms=05", 10 * gib, list(full), ""},
@@ -75,13 +76,13 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		{"both", "", "retention.ms=86400000 retention.bytes=1073741824", 10 * gib, list(full), "up to 9.0 GiB"},
 		{
 			"shorter and larger", "retention.bytes=5", "retention.ms=5 retention.bytes=6", 10 * gib, list(full),
-			`With retention.ms = 5, Kafka deletes up to 6.0 GiB of it. To keep them, set "retention.ms"`,
+			`With retention.ms = 5, Kafka deletes up to 6.0 GiB of it. To keep the records, set "retention.ms"`,
 		},
 
 		{
 			"compact taken away", compact, "cleanup.policy=delete", 5 << 10, list(young),
-			"holds 5.0 KiB. With cleanup.policy = delete, Kafka deletes records older than 7 d. " +
-				`To keep them, set "cleanup.policy" = "compact".`,
+			"stores 5.0 KiB. With cleanup.policy = delete, Kafka deletes records older than 7 d. " +
+				`To keep the records, set "cleanup.policy" = "compact".`,
 		},
 		{"compact removed", compact, "", 5, list(young), "cleanup.policy = delete (the cluster's default)"},
 		{"compact taken away, limited", compact, "retention.bytes=1", 5, list(young), "or beyond retention.bytes"},
@@ -97,12 +98,12 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 
 		{
 			"tiered, shorter", tiers, tiers + "retention.ms=86400000", 10 * gib, list(most),
-			"holds 40.0 GiB. With retention.ms = 86400000 (1 d), Kafka deletes up to 24.0 GiB",
+			"stores 40.0 GiB. With retention.ms = 86400000 (1 d), Kafka deletes up to 24.0 GiB",
 		},
 		{"tiered, smaller", tiers, tiers + "retention.bytes=10737418240", 10 * gib, list(most), "up to 30.0 GiB"},
 		{
 			"tiered, nothing on the brokers", tiers, tiers + "retention.ms=5", 0, list(remote),
-			"holds 9 records. With retention.ms = 5, Kafka deletes up to 9 records.",
+			"stores 9 records. With retention.ms = 5, Kafka deletes up to 9 records.",
 		},
 		{"tiered, less on the brokers", tiers, tiers + "local.retention.bytes=5", 10 * gib, list(most), ""},
 		{"tiered from now on", "", tiers + "local.retention.ms=5", 10 * gib, list(full), ""},
@@ -114,7 +115,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		{"other settings", "", "segment.ms=5 max.message.bytes=5", 10 * gib, list(full), ""},
 		{
 			"tiered, one partition not on the brokers", tiers, tiers + "retention.ms=5", 10 * gib, list(most, remote),
-			"holds 40.3 GiB", // 9 records more, of 10 GiB / 250
+			"stores 40.3 GiB", // 9 records more, of 10 GiB / 250
 		},
 	} {
 		c := cluster(map[string]topicconfig.Settings{"t": settingsOf(tt.before)})
@@ -128,7 +129,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		held, planned := asked("t", 1, 2, settingsOf(tt.before)), asked("t", 1, 2, settingsOf(tt.after))
 		got := ""
 		if loss, loses := c.Loss("t", c.Result(c.Diff(&held, planned))); loses {
-			for _, found := range loss.Check(stored, tt.offsets) {
+			for _, found := range loss.Warn(plan.Evidence{Stored: stored, Offsets: tt.offsets}) {
 				got += strings.Join(strings.Fields(found.Detail), " ")
 			}
 		}
@@ -195,7 +196,8 @@ func TestLoss_WarnsOfWhatKafkaDeletes(t *testing.T) {
 		live.Partitions = 1
 		c.Topics["t"] = live
 		loss, loses := c.Loss("t", c.With(live, topicconfig.Change{Set: set(newMs, newBytes)}))
-		warns := loses && len(loss.Check(quota.Stored{Partitions: map[int32]int64{0: size}}, list(at))) > 0
+		evidence := plan.Evidence{Stored: quota.Stored{Partitions: map[int32]int64{0: size}}, Offsets: list(at)}
+		warns := loses && len(loss.Warn(evidence)) > 0
 		if goes && !warns || warns && !mayGo {
 			t.Errorf("deletes %v, may delete %v, warns %v", goes, mayGo, warns)
 		}

@@ -4,6 +4,7 @@
 package plan_test
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
@@ -56,22 +57,41 @@ func TestMessages_OfPlans(t *testing.T) {
 	check("apsaramq", nil, asked("new", 1, 3, topicconfig.Settings{"retention.ms": "3599999"}))
 	managed := asked("tiered", 3, 2, tiered)
 	check("kafka", &managed, asked("tiered", 3, 2, none))
+	unlisted := cluster(live).Diff(&managed, asked("tiered", 3, 2, settingsOf("retention.bytes=5")))
+	one(cluster(live).Check(unlisted)[:1])
 
 	c := cluster(live)
 	one(c.CheckDelete("__consumer_offsets"))
-	one(c.CheckLoss("orders", quota.Stored{Partitions: map[int32]int64{0: 5 * gib, 1: 0, 2: 0}}, nil))
-	one(c.CheckLoss("tiered", quota.Stored{}, []quota.Offsets{{}, {}, {End: 1500}}))
-	one(c.CheckLoss("orders", quota.Stored{}, nil))
+	consumers := quota.Consumers{Incomplete: true}
+	for i := range int64(7) {
+		consumers.Groups = append(consumers.Groups,
+			quota.Group{Name: fmt.Sprint("billing-", i), Committed: map[int32]int64{0: 100 * i}, Consuming: i == 1})
+	}
+	for _, evidence := range []plan.Evidence{
+		{Stored: quota.Stored{Partitions: map[int32]int64{0: 5 * gib, 1: 0, 2: 0}}},
+		{Offsets: []quota.Offsets{{End: 1500}, {}, {}}, Consumers: consumers},
+		{Offsets: []quota.Offsets{{}, {}, {}}, Consumers: consumers},
+		{},
+	} {
+		one(c.Deletion("orders").Warn(evidence))
+	}
 	loses := func(topic, settings string, local int64) {
 		after := c.With(c.Topics[topic], topicconfig.Change{Set: settingsOf(settings)})
 		loss, _ := c.Loss(topic, after)
-		one(loss.Check(quota.Stored{Partitions: map[int32]int64{0: 40 * gib, 1: 0, 2: 0}}, []quota.Offsets{
-			{LocalStart: local, Recent: 950, End: 1000}, {}, {},
-		}))
+		evidence := plan.Evidence{
+			Stored:  quota.Stored{Partitions: map[int32]int64{0: 40 * gib, 1: 0, 2: 0}},
+			Offsets: []quota.Offsets{{LocalStart: local, Recent: 950, End: 1000}, {}, {}},
+		}
+		one(loss.Warn(evidence))
+		if !loss.IsAllowedBy(nil) {
+			evidence.Consumers = consumers
+			one(loss.Reject(evidence))
+		}
 	}
 	loses("orders", "retention.ms=86400000", 0)
 	loses("orders", "cleanup.policy=compact,delete retention.ms=86400000", 0)
-	one(plan.Change{After: plan.Topic{Name: "orders", Unknown: map[string]bool{"config": true}}}.CheckUndecided())
+	one(plan.Change{After: plan.Topic{Name: "orders", Unknown: map[string]bool{"config": true}}}.WarnUnknownLoss())
+	one(c.Diff(&held, asked("orders", 3, 2, none)).RejectRemovals())
 	loses("tiered", "remote.storage.enable=false", 500)
 	c.Platform = reservation.EventStreams
 	one(c.CheckTiers("orders", c.Topics["orders"], nil, plan.Tiers{}))

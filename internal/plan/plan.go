@@ -31,8 +31,6 @@ type Cluster struct {
 	Topics map[string]State
 	// NewTopic is what a topic gets for what its creation leaves out. A count of 0 is not known.
 	NewTopic State
-	// Brokers is how many there are.
-	Brokers int64
 	// BrokerIDs are the brokers that are online.
 	BrokerIDs []int64
 	// Declared are the topic settings that the cluster knows; empty where it does not list them.
@@ -73,6 +71,8 @@ type Topic struct {
 	Unknown map[string]bool
 	// MayDeleteRemote is the consent to lose what the remote tier holds.
 	MayDeleteRemote bool
+	// AllowDataLoss is the consent to lose records: the new value of each setting that deletes them.
+	AllowDataLoss topicconfig.Settings
 	// BytesPerSecond is what is written to the topic; 0 is not known.
 	BytesPerSecond int64
 }

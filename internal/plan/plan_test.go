@@ -23,7 +23,7 @@ const gib int64 = 1 << 30
 // cluster has three brokers and topics with these settings of their own, each with 3 partitions and 2 replicas.
 func cluster(topics map[string]topicconfig.Settings) *plan.Cluster {
 	c := &plan.Cluster{
-		Platform: reservation.Kafka, Topics: map[string]plan.State{}, Brokers: 3,
+		Platform: reservation.Kafka, Topics: map[string]plan.State{}, BrokerIDs: []int64{1, 2, 3},
 		NewTopic: plan.State{Partitions: 1, ReplicationFactor: 2, Settings: topicconfig.KafkaDefaults()},
 		Tiering:  topicconfig.Tiering{Version: topicconfig.Version{Major: 4, Minor: 4}, System: topicconfig.SupportOn},
 	}
@@ -154,7 +154,7 @@ func TestSteps_NeverReserveMoreThanBeforeOrAfter(t *testing.T) {
 func TestCheck_NewTopicsWhileABrokerRestarts(t *testing.T) {
 	t.Parallel()
 	c := cluster(nil)
-	c.Brokers = 2
+	c.BrokerIDs = []int64{1, 2}
 	if problems := c.Check(c.Diff(nil, asked("new", 1, 3, nil))); problems != nil {
 		t.Errorf("refused: %+v", problems)
 	}

@@ -86,16 +86,14 @@ func (c *Cluster) CheckTiers(name string, live State, topic *Change, tiers Tiers
 // checkTiering completes a change with its two ends, and asks the rules.
 func (c *Cluster) checkTiering(change topicconfig.TieredChange, before, after State) []problem.Problem {
 	change.Before, change.After = before.Settings, after.Settings
-	change.Own = map[string]bool{}
-	for key := range after.Own {
-		change.Own[key] = true
-	}
+	change.Own = keysOf(topicconfig.Change{Set: after.Own})
+	change.OwnBefore = keysOf(topicconfig.Change{Set: before.Own})
 	// The other value, "None", is the default of tiered clusters (MSK Developer Guide, default configuration).
 	change.WasDisabled = before.Own[topicconfig.MSKDisablePolicy] == "Delete"
 	tiering := c.Tiering
 	tiering.Login, tiering.MSK = c.Login, c.Platform == reservation.MSK
 	tiering.Service, _ = service(c.Platform)
-	return tiering.Check(change)
+	return append(c.checkInternalTiering(change, after), tiering.Check(change)...)
 }
 
 // keysOf are the settings that a change is about.

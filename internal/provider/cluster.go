@@ -29,7 +29,6 @@ func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capa
 			Partitions: snapshot.Defaults.Partitions, ReplicationFactor: snapshot.Defaults.ReplicationFactor,
 			Settings: defaults,
 		},
-		Brokers: int64(len(snapshot.Brokers)),
 		Tiering: topicconfig.Tiering{
 			Version: capabilities.Version, ZooKeeper: capabilities.ZooKeeper, System: capabilities.TieredStorage,
 			CheckIntervalMs: capabilities.CheckIntervalMs,

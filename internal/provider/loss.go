@@ -9,58 +9,91 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// lossChecker reports the records that a plan deletes.
+// lossChecker reports the records that a plan deletes, and enforces data_loss_protection. It only sends requests if the
+// settings show a loss. It runs again during apply, when all values are known.
 type lossChecker struct {
 	session *session
 }
 
-// checkDeletion warns, at plan, that a topic's records will be deleted with it.
+// checkDeletion warns about the records and consumers of a topic that is deleted.
 func (l *lossChecker) checkDeletion(ctx context.Context, c *cluster, name string) []problem.Problem {
-	if c == nil || l.session.applies() || !l.session.client.Exists(name) {
+	if c == nil || !l.session.client.Exists(name) {
 		return nil
 	}
-	stored := l.stored(ctx, name)
-	var offsets []quota.Offsets
-	if tiered := c.Topics[name].Settings.IsTiered(); tiered || len(stored.Partitions) == 0 {
-		offsets = l.session.client.OffsetsOf(ctx, name, 0, tiered)
-	}
-	return c.CheckLoss(name, stored, offsets)
+
+	consumers := l.session.client.Consumers(ctx, name)
+	evidence := l.contents(ctx, c, name, len(consumers.Groups) > 0)
+	evidence.Consumers = consumers
+	return c.Deletion(name).Warn(evidence)
 }
 
-// checkChange warns of records that Kafka deletes because of a topic's new settings, and names the settings that an
-// adopted topic loses: Terraform shows it as a new one. It does so again in the apply, which knows all values.
-func (l *lossChecker) checkChange(ctx context.Context, c *cluster, change plan.Change, adopts bool) []problem.Problem {
-	if change.Before == nil {
-		return nil
+// checkChange checks the new settings of an existing topic. consentKnown is false while allow_data_loss is unknown.
+func (l *lossChecker) checkChange(
+	ctx context.Context, c *cluster, change plan.Change, consentKnown bool,
+) []problem.Problem {
+	name, protected := change.After.Name, l.session.settings.DataLossProtection
+	if change.UnknownLossSetting() != "" {
+		problems := l.checkSettings(ctx, c, name, c.Result(change), nil, false)
+		if c.Deletion(name).AffectsRecords(l.contents(ctx, c, name, false)) {
+			problems = append(problems, change.WarnUnknownLoss()...)
+		}
+		return problems
 	}
-	problems := l.checkSettings(ctx, c, change.After.Name, c.Result(change))
-	if undecided := change.CheckUndecided(); undecided != nil && l.checkDeletion(ctx, c, change.After.Name) != nil {
-		problems = append(problems, undecided...)
+
+	if protected && c.snapshot.Defaults.Denied != nil {
+		if problems := change.RejectRemovals(); problems != nil {
+			return problems
+		}
 	}
-	if adopts {
-		problems = append(problems, c.CheckAdopted(change)...)
+	return l.checkSettings(ctx, c, name, c.Result(change), change.After.AllowDataLoss, protected && consentKnown)
+}
+
+// checkTiers checks a change of the tiered storage resource.
+func (l *lossChecker) checkTiers(ctx context.Context, c *cluster, name string, after plan.State) []problem.Problem {
+	problems := l.checkSettings(ctx, c, name, after, nil, l.session.settings.DataLossProtection)
+	if hasError(problems) {
+		problems[0].Detail += "\nThis resource has no allow_data_loss, so enable tiered storage in the topic's config."
 	}
 	return problems
 }
 
-// checkSettings does so for what a live topic becomes. It comes after all that may refuse the change, and asks the
-// cluster only where a limit gets tighter.
-func (l *lossChecker) checkSettings(ctx context.Context, c *cluster, name string, after plan.State) []problem.Problem {
+func (l *lossChecker) checkSettings(
+	ctx context.Context, c *cluster, name string, after plan.State, consent topicconfig.Settings, enforce bool,
+) []problem.Problem {
 	loss, loses := c.Loss(name, after)
 	if !loses {
 		return nil
 	}
-	offsets := l.session.client.OffsetsOf(ctx, name, loss.AgeMs(), c.Topics[name].Settings.IsTiered())
-	return loss.Check(l.stored(ctx, name), offsets)
+
+	client := l.session.client
+	evidence := plan.Evidence{
+		Stored:  l.stored(ctx, name),
+		Offsets: client.OffsetsOf(ctx, name, loss.AgeMs(), c.Topics[name].Settings.IsTiered()),
+	}
+	if loss.AffectsRecords(evidence) {
+		evidence.Consumers = client.Consumers(ctx, name)
+	}
+
+	if enforce && !loss.IsAllowedBy(consent) {
+		return loss.Reject(evidence)
+	}
+	return loss.Warn(evidence)
 }
 
-// stored is what the brokers' disks hold of a topic; nothing where they cannot be read.
-func (l *lossChecker) stored(ctx context.Context, topic string) quota.Stored {
-	disks, err := l.session.client.Disks(ctx)
-	if err != nil {
-		return quota.Stored{}
+// contents reads what a topic stores. Offsets cost requests for each topic, so they are avoided if its size is enough.
+func (l *lossChecker) contents(ctx context.Context, c *cluster, name string, needsOffsets bool) plan.Evidence {
+	evidence := plan.Evidence{Stored: l.stored(ctx, name)}
+	if tiered := c.Topics[name].Settings.IsTiered(); needsOffsets || tiered || len(evidence.Stored.Partitions) == 0 {
+		evidence.Offsets = l.session.client.OffsetsOf(ctx, name, 0, tiered)
 	}
+	return evidence
+}
+
+// stored is empty if the disks cannot be read.
+func (l *lossChecker) stored(ctx context.Context, topic string) quota.Stored {
+	disks, _ := l.session.client.Disks(ctx)
 	return disks.Topics[topic]
 }

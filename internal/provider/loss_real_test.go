@@ -9,6 +9,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -88,32 +89,47 @@ func (c realCluster) checked(rounds *int64) {
 
 var upTo = regexp.MustCompile(`deletes up to ([0-9.]+) (\w+) of it`)
 
-// warnedLosses are the texts of a plan's warnings of records that go, by topic.
-func warnedLosses(w *tftest.Workspace) map[string]string {
+// planDetails returns the details of the diagnostics whose title begins with the given one, by topic.
+func planDetails(w *tftest.Workspace, code int, title string) map[string]string {
 	w.T.Helper()
-	warned := map[string]string{}
-	for line := range strings.Lines(w.MustRun(tftest.Success, "plan", "-json", "-input=false").Text) {
+	details := map[string]string{}
+	for line := range strings.Lines(w.MustRun(code, "plan", "-json", "-input=false").Text) {
 		var message struct {
 			Diagnostic struct{ Summary, Detail string }
 		}
-		if json.Unmarshal([]byte(line), &message) == nil && message.Diagnostic.Summary == titleDeletes {
-			name, _, _ := strings.Cut(strings.TrimPrefix(message.Diagnostic.Detail, `"`), `"`)
-			warned[name] = message.Diagnostic.Detail
+		if json.Unmarshal([]byte(line), &message) == nil && strings.HasPrefix(message.Diagnostic.Summary, title) {
+			details[strings.Split(message.Diagnostic.Summary, `"`)[1]] = message.Diagnostic.Detail
 		}
 	}
-	return warned
+	return details
 }
 
-// Whatever a change of settings makes Kafka delete was in the plan, with no less than it comes to. What warns and
-// deletes nothing stays because Kafka deletes whole segments. KAFKASTORAGE_CASES is how many random changes are tried.
-func TestRealLoss_NoRecordGoesWithoutAWord(t *testing.T) {
+// onlyRelaxes reads from the configurations whether no limit gets tighter and compaction is not enabled.
+func (c lossCase) onlyRelaxes() bool {
+	limit := func(body, key string, value int64) uint64 {
+		if match := regexp.MustCompile(`"` + key + `" = (-?\d+)`).FindStringSubmatch(body); match != nil {
+			value = number(match[1])
+		}
+		if strings.Contains(body, `"compact"`) {
+			value = -1
+		}
+		return uint64(value) // -1 becomes the largest
+	}
+	return limit(c.after, "retention.ms", 604800000) >= limit(c.before, "retention.ms", 604800000) &&
+		limit(c.after, "retention.bytes", -1) >= limit(c.before, "retention.bytes", -1) &&
+		(strings.Contains(c.before, "compact") || !strings.Contains(c.after, "compact"))
+}
+
+// No record is deleted without consent and a warning with at least the amount. A warning without a loss is possible,
+// because Kafka deletes whole segments. KAFKASTORAGE_CASES sets the number of random changes.
+func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 	cases, err := strconv.Atoi(os.Getenv(casesVariable))
 	if err != nil {
 		cases = 12
 	}
 	c, random, rounds := freshReal(t, realTiered), rand.New(rand.NewPCG(28, 0)), int64(0)
 	c.create(kafkatest.RealTopic{Name: "sentinel", Partitions: 1, Settings: map[string]string{"retention.ms": "1"}})
-	w := tftest.WithProvider(t, plainKafka(c))
+	w := tftest.WithProvider(t, protected(c))
 	var topics []lossCase
 	before, after := "", ""
 	for i := range cases {
@@ -136,7 +152,17 @@ func TestRealLoss_NoRecordGoesWithoutAWord(t *testing.T) {
 		})
 	}
 	w.Write(after)
-	warned := warnedLosses(w)
+	rejected, allowed := planDetails(w, tftest.Failure, titleNotAllowed), ""
+	for _, one := range topics {
+		consent := regexp.MustCompile(`allow_data_loss = .*`).FindString(rejected[one.name])
+		if (consent == "") != one.onlyRelaxes() {
+			t.Errorf("%s needs the consent %q:\n%s\n%s", one.name, consent, one.before, one.after)
+		}
+		allowed += topic(one.name, 1, one.after+"\n"+consent)
+	}
+
+	w.Write(allowed)
+	warned := planDetails(w, tftest.Success, titleDeletes)
 	w.Apply(tftest.Success)
 	c.checked(&rounds)
 	count := map[string]int{}
@@ -154,11 +180,62 @@ func TestRealLoss_NoRecordGoesWithoutAWord(t *testing.T) {
 			return o.Earliest > start || most <= 11*lossRecord
 		})
 		lost := float64(now.Earliest-start) * lossRecord
-		count[fmt.Sprintf("warned %v, lost %v", said != "", lost > 0)]++
+		consented := rejected[one.name] != "" || strings.Contains(one.after, `"remote.storage.enable" = false`)
+		count[fmt.Sprintf("consented %v, warned %v, lost %v", consented, said != "", lost > 0)]++
 		// Out of order, records that one limit deletes may have kept others from the next limit.
-		if lost > 0 && said == "" || most > 0 && lost > most && one.ordered {
+		if lost > 0 && (said == "" || !consented) || most > 0 && lost > most && one.ordered {
 			t.Errorf("%s lost %.0f bytes: %q\n%s\n%s\n%v", one.name, lost, said, one.before, one.after, one.ages)
 		}
 	}
 	t.Log(count)
+}
+
+// Each topic has 200 small records and then 30 large ones, so that their average size would understate the loss.
+func TestRealLoss_NamesConsumerGroups(t *testing.T) {
+	const read, all = 20, 230
+	c, rounds := freshReal(t, realTiered), int64(0)
+	c.create(kafkatest.RealTopic{Name: "sentinel", Partitions: 1, Settings: map[string]string{"retention.ms": "1"}})
+	limited := func(name, limit string) string {
+		return topic(name, 1, `config = { "segment.bytes" = 1048576, `+limit+" }")
+	}
+	w := tftest.WithProvider(t, plainKafka(c))
+	w.Converge(limited("by-time", "") + limited("by-size", ""))
+
+	names := []string{"by-time", "by-size"}
+	protocols := []kafkatest.GroupProtocol{kafkatest.ClassicProtocol, kafkatest.ConsumerProtocol}
+	for _, name := range names {
+		ages := kafkatest.Every(10*time.Minute, all)
+		c.do(func(ctx context.Context) error {
+			return errors.Join(kafkatest.WriteAged(ctx, c.Bootstrap(), name, 100, ages[:200]),
+				kafkatest.WriteAged(ctx, c.Bootstrap(), name, lossRecord, ages[200:]))
+		})
+		for _, protocol := range protocols {
+			c.JoinGroup(t, fmt.Sprintf("%s-%s-behind", name, protocol), protocol, name, read)
+			c.JoinGroup(t, fmt.Sprintf("%s-%s-current", name, protocol), protocol, name, all)
+		}
+	}
+
+	w.Write("")
+	deleted := w.Plan(tftest.Changes)
+	for _, protocol := range protocols {
+		deleted.Contains(t, fmt.Sprintf(`"by-time-%s-current" is consuming this topic.`, protocol),
+			fmt.Sprintf(`"by-time-%s-behind" is consuming this topic and has not read up to 210 of`, protocol))
+	}
+
+	w.Write(limited("by-time", `"retention.ms" = 9000000`) + limited("by-size", `"retention.bytes" = 1500000`))
+	shortened := w.Apply(tftest.Success)
+	shortened.Omits(t, "-current", "Not all consumer groups")
+	c.checked(&rounds)
+
+	for _, name := range names {
+		lost := c.AwaitOffsets(t, name, 0, func(o kafkatest.Offsets) bool { return o.Earliest > 0 }).Earliest - read
+		for _, protocol := range protocols {
+			pattern := fmt.Sprintf(`"%s-%s-behind" has not read up to (\d+) of these records`, name, protocol)
+			reported := regexp.MustCompile(pattern).FindStringSubmatch(shortened.Flat())
+			if reported == nil || number(reported[1]) < lost {
+				t.Fatalf("%s, %s: lost %d:\n%s", name, protocol, lost, shortened.Text)
+			}
+			t.Logf("%s, %s: reported %s, lost %d", name, protocol, reported[1], lost)
+		}
+	}
 }

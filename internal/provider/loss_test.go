@@ -46,6 +46,9 @@ func TestLoss_AsksOnlyWhatItNeeds(t *testing.T) {
 		fake.ForgetRequests()
 		got := w.Plan(tt.code)
 		got.Contains(t, tt.says)
+		if asks := fake.Requests()["ListGroups"] > 0; asks != (tt.offsets > 0 || tt.configuration == "") {
+			t.Errorf("%s: lists consumer groups: %t", tt.configuration, asks)
+		}
 		if n := fake.Requests()["ListOffsets"]; n != tt.offsets {
 			t.Errorf("%s: asks for offsets %d times, want %d", tt.configuration, n, tt.offsets)
 		}
@@ -61,4 +64,83 @@ func TestLoss_AsksOnlyWhatItNeeds(t *testing.T) {
 	w.Header = providerBlock(fake.Bootstrap(), "adopt_existing = true")
 	w.Write(configured(`"retention.ms" = 90000000`))
 	w.Plan(tftest.Changes).Contains(t, "up to 75.0 MiB of it", titleLoses, `"segment.ms" = "86400000"`)
+}
+
+func protected(c cluster) string {
+	return providerBlock(c.Bootstrap(), "advice = false\ndata_loss_protection = true")
+}
+
+func retaining(ms, consent string) string {
+	return topic("t", 1, `config = { "retention.ms" = `+ms+" }\n"+consent)
+}
+
+const allowsOneDay = `allow_data_loss = { "retention.ms" = 86400000 }`
+
+func TestDataLossProtection_ConsentCoversOneValue(t *testing.T) {
+	t.Parallel()
+	w := tftest.WithProvider(t, protected(kafkatest.StartFake(t, tieredFake())))
+	w.Converge(retaining("-1", ""))
+
+	w.ExpectError(topic("t", 1, ""), titleNotAllowed, `allow_data_loss = { "retention.ms" = 604800000 }`)
+	w.ExpectError(retaining("86400000", ""), titleNotAllowed, allowsOneDay)
+	w.ExpectError(retaining("86400000", `allow_data_loss = { retention = 1 }`), "Invalid Attribute Value Match")
+
+	w.Converge(retaining("86400000", allowsOneDay))
+	w.ExpectError(retaining("3600000", allowsOneDay), titleNotAllowed)
+	w.Converge(retaining("90000000", allowsOneDay))
+	w.Destroy(tftest.Success)
+}
+
+func TestDataLossProtection_CoversImportAndAdoption(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.CreateTopic(t, "t", 1, map[string]string{"cleanup.policy": "compact"})
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Env["KAFKASTORAGE_DATA_LOSS_PROTECTION"] = "true"
+	const consent = `allow_data_loss = { "cleanup.policy" = "delete" }`
+
+	w.ExpectError("import {\nto = kafkastorage_topic.t\nid = \"t\"\n}\n"+topic("t", 1, ""), titleNotAllowed, consent)
+
+	w.Env["KAFKASTORAGE_ADOPT_EXISTING"] = "true"
+	w.ExpectError(topic("t", 1, ""), titleNotAllowed, consent)
+	w.Converge(topic("t", 1, consent))
+}
+
+func TestDataLossProtection_ChecksUnknownValuesDuringApply(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	w := tftest.WithProvider(t, protected(fake))
+	w.Converge(retaining("-1", ""))
+
+	for _, configuration := range []string{
+		unknownUntilApply("a", "3600000") + retaining("terraform_data.a.output", allowsOneDay),
+		unknownUntilApply("b", "1") + retaining("5", `allow_data_loss = { "retention.ms" = terraform_data.b.output }`),
+	} {
+		w.Write(configuration)
+		w.Plan(tftest.Changes)
+		w.Apply(tftest.Failure).Contains(t, titleNotAllowed)
+		sets(t, fake, "t", map[string]string{"retention.ms": "-1"})
+	}
+	w.Converge(unknownUntilApply("c", "86400000") + retaining("terraform_data.c.output", allowsOneDay))
+}
+
+func TestLoss_ShowsEveryTopicAndReadsGroupsOnce(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.Converge(topic("a", 1, "") + topic("b", 1, ""))
+	for _, name := range []string{"a", "b"} {
+		err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), name, 100, kafkatest.Every(time.Hour, 9))
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	const shorter = `config = { "retention.ms" = 3600000 }`
+	w.Write(topic("a", 1, shorter) + topic("b", 1, shorter))
+	fake.ForgetRequests()
+	w.Plan(tftest.Changes).Contains(t, titleDeletes+` from topic "a"`, titleDeletes+` from topic "b"`)
+	if n := fake.Requests()["ListGroups"]; n != 3 {
+		t.Errorf("%d ListGroups requests to three brokers", n)
+	}
 }

@@ -161,7 +161,7 @@ func (r *tieredStorageResource) ModifyPlan(
 		return
 	}
 	if !recreated {
-		refuses(s.loss.checkSettings(ctx, c, name, c.With(live, tiers.Settings)))
+		refuses(s.loss.checkTiers(ctx, c, name, c.With(live, tiers.Settings)))
 	}
 }
 
@@ -194,7 +194,7 @@ func (s *session) checkDisable(ctx context.Context, c *cluster, state *tieredSto
 	tiers := c.disable(live, state.DeleteRemoteData.ValueBool())
 	problems := append(p.checkOwner(name), c.CheckTiers(name, live, nil, tiers)...)
 	if !hasError(problems) {
-		problems = append(problems, s.loss.checkSettings(ctx, c, name, c.With(live, tiers.Settings))...)
+		problems = append(problems, s.loss.checkTiers(ctx, c, name, c.With(live, tiers.Settings))...)
 	}
 	for i := range problems {
 		problems[i].At = "" // a resource that is deleted has no attributes to point at

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"maps"
 	"regexp"
-	"strings"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
@@ -218,20 +217,14 @@ func TestTieredStorage_RulesOfPlatformsAndVersions(t *testing.T) {
 	}
 }
 
-// Settings that were at fault in public reports of trouble with tiers are named by the plan.
-func TestTieredStorage_AdviceFromPublicReports(t *testing.T) {
+func TestTieredStorage_OrdinaryTopicsGetNoAdvice(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct{ version, settings, title string }{
-		{"3.6", `"local.retention.ms" = 86400000`, "Newest segment of an idle partition never expires on this version"},
-		{"3.8", `"local.retention.ms" = -2`, "Local retention of -2 may mean no limit on this version"},
-		{"4.1", `"retention.ms" = -1, "local.retention.ms" = 604800000`, "Remote tier grows without end"},
-	} {
+	for _, version := range []string{"3.6", "4.1"} {
 		options := tieredFake()
-		options.Version = c.version
-		fake := kafkatest.StartFake(t, options)
-		w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+configured(c.settings+",\n "+tieredOn))
-		if got := w.Plan(tftest.Changes); !strings.Contains(got.Flat(), c.title) {
-			t.Errorf("no %q: %s", c.title, got.Text)
-		}
+		options.Version = version
+		w := tftest.WithProvider(t, providerBlock(kafkatest.StartFake(t, options).Bootstrap(), ""))
+
+		w.Write(configured(tieredOn + `, "local.retention.ms" = 172800000, "retention.ms" = -1`))
+		w.Plan(tftest.Changes).Omits(t, "Warning")
 	}
 }

@@ -91,7 +91,7 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	deleted := s.topics.beginCreate(name)
 	topic, err := s.client.Create(ctx, newTopic(config.topic()))
 	switch {
-	case kafka.IsTopicExists(err) && s.settings.AdoptExisting && !deleted:
+	case kafka.IsTopicExists(err) && !deleted && r.mayAdopt(c, name):
 		topic, err = r.adopt(ctx, c, &config)
 		if err != nil {
 			topic = kafka.Topic{} // it was there before Terraform knew it: no state, so nothing can delete it
@@ -134,6 +134,13 @@ func (m *topicModel) fillCreated(c *cluster, topic kafka.Topic) {
 func takesOver(key string, wanted topicconfig.Settings) bool {
 	_, listed := wanted[key]
 	return listed || manages(key, wanted, false)
+}
+
+// mayAdopt is false for a protected topic that was created after the snapshot, because no plan has checked whether the
+// adoption deletes its records.
+func (r *topicResource) mayAdopt(c *cluster, name string) bool {
+	_, wasChecked := c.Topics[name]
+	return r.session.settings.AdoptExisting && (wasChecked || !r.session.settings.DataLossProtection)
 }
 
 // adopt makes an existing topic what the plan asks for, by the writes of an update.

@@ -10,6 +10,8 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework-timeouts/resource/timeouts"
 	"github.com/hashicorp/terraform-plugin-framework-validators/int64validator"
+	"github.com/hashicorp/terraform-plugin-framework-validators/mapvalidator"
+	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
 	"github.com/hashicorp/terraform-plugin-framework/attr"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
@@ -37,6 +39,7 @@ type topicModel struct {
 	ReservedBytes      types.Int64    `tfsdk:"reserved_bytes"`
 	ReservationSummary types.String   `tfsdk:"reservation_summary"`
 	DeletionProtection types.Bool     `tfsdk:"deletion_protection"`
+	AllowDataLoss      types.Map      `tfsdk:"allow_data_loss"`
 	DeleteRemoteData   types.Bool     `tfsdk:"delete_remote_data_on_disable"`
 	Throughput         types.Int64    `tfsdk:"throughput_bytes_per_second"`
 	Timeouts           timeouts.Value `tfsdk:"timeouts"`
@@ -100,6 +103,14 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 					"`deletion_protection`.",
 				Optional: true,
 			},
+			"allow_data_loss": schema.MapAttribute{
+				MarkdownDescription: "Consent to a change that can delete records, which the provider's " +
+					"`data_loss_protection` requires: each responsible setting with its new effective value. It can " +
+					"stay in the configuration, because it does not cover a later change to another value.",
+				ElementType: types.StringType,
+				Optional:    true,
+				Validators:  []validator.Map{mapvalidator.KeysAre(stringvalidator.OneOf(plan.LossSettings()...))},
+			},
 			"delete_remote_data_on_disable": schema.BoolAttribute{
 				MarkdownDescription: deleteRemoteDataDescription + " Use it with `\"remote.storage.enable\" = " +
 					"\"false\"` in `config`; deleting the topic does not need it. Default: `false`.",
@@ -150,10 +161,11 @@ func (m *topicModel) topic() plan.Topic {
 			unknown[name] = true
 		}
 	}
+	consent, _ := settingsOf(m.AllowDataLoss)
 	return plan.Topic{
 		Name: m.Name.ValueString(), Partitions: m.Partitions.ValueInt64(),
 		ReplicationFactor: max(m.ReplicationFactor.ValueInt64(), 0),
-		Settings:          settings, Unknown: unknown,
+		Settings:          settings, Unknown: unknown, AllowDataLoss: consent,
 		MayDeleteRemote: m.DeleteRemoteData.ValueBool(), BytesPerSecond: m.Throughput.ValueInt64(),
 	}
 }

@@ -179,7 +179,18 @@ func (p *topicPlanner) planChange(ctx context.Context, change plan.Change, hasUn
 		return
 	}
 
-	p.report(s.loss.checkChange(ctx, c, change, p.state == nil))
+	if change.Before != nil {
+		p.planDataLoss(ctx, change)
+	}
+}
+
+func (p *topicPlanner) planDataLoss(ctx context.Context, change plan.Change) {
+	_, unknownConsent := settingsOf(p.config.AllowDataLoss)
+	p.report(p.session.loss.checkChange(ctx, p.cluster, change, len(unknownConsent) == 0))
+
+	if p.state == nil {
+		p.report(p.cluster.CheckAdopted(change))
+	}
 }
 
 // planStorage computes the reservation and checks the storage limit.

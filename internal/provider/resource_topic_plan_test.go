@@ -430,7 +430,7 @@ func TestTopicAdvice_GivesTheNumber(t *testing.T) {
 	advised := configured(`"retention.ms" = 259200000`) // 3 d beside the segment.ms of 7 d
 	w.Write(advised + topic("inherits", 1, ""))
 	got := w.Plan(tftest.Changes)
-	got.Contains(t, "Warning: "+titleOutlives, "Set it to at most 259200000 (3 d)")
+	got.Contains(t, "Warning: "+titleOutlives, "Set segment.ms to at most 259200000 (3 d)")
 	got.Omits(t, `"inherits":`, "similar warning")
 	w.Converge(advised)
 	w.Env["KAFKASTORAGE_ADVICE"] = "false"

@@ -48,11 +48,12 @@ const (
 	titlePolicy         = "The cluster's policy refuses this topic"
 	titleRefused        = "Kafka refused to"
 	titleNotKept        = "The cluster did not keep what was written"
-	titleOutlives       = "Data is kept longer than its limit"
+	titleOutlives       = "Records outlive retention.ms"
 	titleRegex          = "Invalid regular expression"
 	titleEnvironment    = "Provider setting is invalid"
 
 	titleConsent     = "Switching tiered storage off deletes remote data"
+	titleNotAllowed  = "Data loss is not allowed"
 	titleDeletes     = "Records will be deleted"
 	titleTwoOwners   = "Tiered settings have two owners"
 	titleNoTiers     = "Platform has no tiered storage settings"

@@ -65,14 +65,14 @@ func TestRealView_DeletionSaysWhatIsLost(t *testing.T) {
 	w.Converge(one + empty)
 	c.do(func(ctx context.Context) error { return c.client.Produce(ctx, "app-one", "a record") })
 	w.Write(empty)
-	w.Plan(tftest.Changes).Contains(t, `"app-one" holds 1 record`) // without the right to read sizes
+	w.Plan(tftest.Changes).Contains(t, `"app-one" stores 1 record`) // without the right to read sizes
 	c.SetGrants(
 		t,
 		kafkatest.UserWriter,
 		teamRights[0],
 		kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}},
 	)
-	w.Plan(tftest.Changes).Contains(t, `"app-one" holds 7`) // about 70 bytes
+	w.Plan(tftest.Changes).Contains(t, `"app-one" stores 7`) // about 70 bytes
 	w.Write(one)
 	w.Plan(tftest.Changes).Omits(t, "Warning")
 }

@@ -57,6 +57,8 @@ var providerArguments = append([]argument{
 		"validate-only requests, so that the plan reports policy violations and missing permissions. `offline` " +
 		"skips these requests. Default: `broker`."},
 	{"deletion_protection", aBool, "", "Default for the `deletion_protection` of topics. Default: `false`."},
+	{"data_loss_protection", aBool, "", "Whether a change of topic settings that can delete records fails the plan, " +
+		"unless the topic's `allow_data_loss` has the new value. Otherwise it causes a warning. Default: `false`."},
 	{"adopt_existing", aBool, "", "Whether a new resource adopts an object that already exists instead of failing. A " +
 		"topic loses the overrides that `config` does not list, a SCRAM user's password is overwritten, a client " +
 		"quota's rates are overwritten, and an `exclusive` `kafkastorage_access` deletes the principal's other " +

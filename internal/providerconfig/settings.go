@@ -59,6 +59,7 @@ type Settings struct {
 	EnforcementSource string
 
 	DeletionProtection bool
+	DataLossProtection bool
 	AdoptExisting      bool
 	Advice             bool
 	PlanValidation     PlanValidation
@@ -82,6 +83,7 @@ func Read(
 		Platform:           reservation.Platform(r.choice("platform", cmp.Or(r.text("platform"), "kafka"))),
 		PlanValidation:     PlanValidation(r.choice("plan_validation", cmp.Or(r.text("plan_validation"), "broker"))),
 		DeletionProtection: r.boolean("deletion_protection", false),
+		DataLossProtection: r.boolean("data_loss_protection", false),
 		AdoptExisting:      r.boolean("adopt_existing", false),
 		Advice:             r.boolean("advice", true),
 	}

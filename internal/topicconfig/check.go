@@ -50,6 +50,8 @@ type TieredChange struct {
 	Topic string // its name, for the text
 	// Before are the effective settings now; nil where the topic does not exist.
 	Before Settings
+	// OwnBefore are the keys of Before that the topic overrides.
+	OwnBefore map[string]bool
 	// After are the effective settings as planned: the topic's own over what it
 	// inherits. Rules that need an absent key are not checked, except that tiering and
 	// remote.log.copy.disable are off where they are absent.
@@ -58,13 +60,25 @@ type TieredChange struct {
 	Unknown map[string]bool // keys whose planned value is not known yet
 	// Changed are the keys that the change is about, [Throughput] among them; nil: all.
 	// Only rules about one of them are checked.
-	Changed        map[string]bool
-	MayDelete      bool  // consent to lose the remote data
-	BytesPerSecond int64 // written to one partition, as it is stored; 0 is not known
+	Changed   map[string]bool
+	MayDelete bool // consent to lose the remote data
+	// LoadBefore and Load describe the topic before and after the change.
+	LoadBefore, Load Load
 	// WasDisabled is set where tiering was switched off once on this topic: on Amazon
 	// MSK that is for ever.
 	WasDisabled bool
 }
+
+// Load is what a topic puts on a broker. A zero value is unknown.
+type Load struct {
+	// BytesPerSecond is written to one partition.
+	BytesPerSecond int64
+	// ReplicasPerBroker is the topic's average number of partition replicas on a broker.
+	ReplicasPerBroker int64
+}
+
+// Partitions stands for the number of partitions in [TieredChange.Changed].
+const Partitions = "partitions"
 
 // Throughput stands for the rate of a topic in [TieredChange.Changed]; it is no
 // setting of Kafka's.
@@ -85,17 +99,10 @@ func (t Tiering) Check(change TieredChange) []problem.Problem {
 	c.copyDisabled()
 	c.copyLag()
 	c.switchedOff()
-	c.localSavings()
-	c.oldVersions()
-	c.shortLocalRetention()
-	c.unusedLocalRetention()
-	c.endlessRemote()
 	c.localOnMSK()
-	c.lateSegments()
-	c.largeMessages()
-	c.smallTotal()
-	c.futureTimestamps()
-	c.fullIndex()
+	c.retentionInSeconds()
+	c.advise()
+
 	slices.SortStableFunc(c.problems, func(a, b problem.Problem) int { return cmp.Compare(a.Severity, b.Severity) })
 	if i := slices.IndexFunc(c.problems, func(p problem.Problem) bool { return p.Severity != problem.Error }); i > 0 {
 		return c.problems[:i]
@@ -119,10 +126,6 @@ func (c *check) errorf(title string, about keys, format string, args ...any) {
 
 func (c *check) warnf(title string, about keys, format string, args ...any) {
 	c.add(problem.Warning, title, about, fmt.Sprintf(format, args...))
-}
-
-func (c *check) advisef(title string, about keys, format string, args ...any) {
-	c.add(problem.Advice, title, about, fmt.Sprintf(format, args...))
 }
 
 // add reports a problem at the first of its keys that the change is about, if any.
@@ -204,7 +207,7 @@ func (c *check) offer(key, bound string, n int64) string {
 	if !c.accepts(key, n) {
 		return ""
 	}
-	return " Set it to " + bound + amount(key, n) + "."
+	return " Set " + key + " to " + bound + amount(key, n) + "."
 }
 
 // accepts reports whether this cluster takes a number beside the other settings.

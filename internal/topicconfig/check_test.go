@@ -29,6 +29,7 @@ func parse(text string) topicconfig.TieredChange {
 		key, value, _ := strings.Cut(field, "=")
 		switch key {
 		case "->":
+			c.LoadBefore, c.OwnBefore = c.Load, c.Own
 			c.Before, c.After, c.Own = c.After, topicconfig.KafkaDefaults(), map[string]bool{}
 		case "tiered":
 			set("remote.storage.enable", "true")
@@ -45,7 +46,9 @@ func parse(text string) topicconfig.TieredChange {
 		case "disabled":
 			c.WasDisabled = true
 		case "rate":
-			c.BytesPerSecond, _ = strconv.ParseInt(value, 10, 64)
+			c.Load.BytesPerSecond, _ = strconv.ParseInt(value, 10, 64)
+		case "replicas":
+			c.Load.ReplicasPerBroker, _ = strconv.ParseInt(value, 10, 64)
 		case "changed":
 			c.Changed = map[string]bool{value: true}
 		case "unknown":
@@ -155,36 +158,39 @@ var facts = []struct {
 	}},
 	{"Tiered storage frees no local disk", []side{
 		{"", "tiered", "stopped"},
+		{"", "tiered", "tiered local.retention.ms=-2"},
 		{"", "tiered retention.bytes=5", "tiered local.retention.bytes=1"},
 	}},
-	{"Local retention of -2 may mean no limit on this version", []side{
-		{"3.8", "tiered", "tiered local.retention.ms=1"},
-		{"3.6", "tiered local.retention.ms=1 retention.bytes=9", "tiered local.retention.ms=1"},
-	}},
-	{"Newest segment of an idle partition never expires on this version", []side{{"3.6", "tiered", "flush.ms=5"}}},
 	{"Local retention ends before the next check", []side{
 		{"3.7", "tiered local.retention.ms=299999", "tiered local.retention.ms=300000"},
 		{"", "tiered local.retention.bytes=0", "tiered local.retention.bytes=1"},
 	}},
-	{"Local retention is smaller than a segment", []side{
-		{"", "tiered local.retention.bytes=1073741823", "tiered local.retention.bytes=1073741824"},
-		{"3.6", "tiered local.retention.bytes=0", "tiered"},
+	{"Remote data is never deleted", []side{
+		{"", "tiered retention.ms=-1 inherited=retention.ms", "tiered retention.ms=-1"},
 	}},
-	{"Local retention has no effect yet", []side{
-		{"", "local.retention.ms=604800001", "local.retention.ms=604800000"},
-		{"", "local.retention.bytes=-1 retention.bytes=5", "local.retention.bytes=-1"},
-	}},
-	{
-		"Remote tier grows without end",
-		[]side{{"", "tiered retention.ms=-1", "tiered retention.ms=-1 retention.bytes=5"}},
-	},
 
-	{"Data is kept longer than its limit", []side{
-		{"", "tiered local.retention.ms=86400000", "tiered local.retention.ms=86400000 segment.ms=86400000"},
-		{"", "retention.ms=604799999", "retention.ms=604800000"},
+	{"Records outlive retention.ms", []side{
+		{"", "tiered retention.ms=86400000", "tiered local.retention.ms=86400000"},
+		{"", "retention.ms=302399999", "retention.ms=302400000"},
 		{"", "retention.ms=60000", "retention.ms=60000 cleanup.policy=compact"},
+		{"", "retention.ms=60000 segment.ms=3600001", "retention.ms=60000 segment.ms=3600000"},
 		{"", "stopped retention.ms=60000", "stopped retention.ms=59999"},
-		{"", "retention.ms=86400000 rate=10000", "retention.ms=86400000 segment.bytes=104857600 rate=10000"},
+		{"", "retention.ms=86400000 rate=5000", "retention.ms=86400000 rate=10000"},
+		{"", "retention.ms=90000 -> retention.ms=80000", "retention.ms=80000 -> retention.ms=90000"},
+		{"", "-> retention.ms=90000", "retention.ms=90000 -> retention.ms=90000 cleanup.policy=delete"},
+	}},
+	{"Retention has no effect on a compacted topic", []side{
+		{"", "cleanup.policy=compact retention.ms=5", "cleanup.policy=compact retention.ms=-1"},
+		{"", "cleanup.policy=compact retention.bytes=5", "cleanup.policy=compact,delete retention.bytes=5"},
+		{"", "cleanup.policy=compact -> cleanup.policy=compact retention.ms=999999999", "cleanup.policy=compact"},
+	}},
+	{"Topic can have too many segments", []side{
+		{"", "replicas=50 segment.ms=1000 retention.ms=2592000000", "replicas=50 segment.ms=3600000"},
+		{
+			"", "replicas=1 segment.bytes=1048576 retention.bytes=53687091200",
+			"replicas=50 retention.bytes=9000000000000",
+		},
+		{"", "replicas=9 segment.ms=60000", "replicas=9 segment.ms=60000 tiered local.retention.ms=86400000"},
 	}},
 	{"Retention looks like seconds", []side{
 		{"", "retention.ms=604800", "retention.ms=604801"},
@@ -197,24 +203,14 @@ var facts = []struct {
 		},
 		{"msk 3.8", "msk -> local.retention.bytes=5 consent", "msk -> local.retention.ms=604800000 consent"},
 	}},
-	{"Segments close by time only", []side{
-		{"", "segment.bytes=604800001 rate=1000", "segment.bytes=604800000 rate=1000"},
-	}},
-	{"Largest message is larger than a segment", []side{
+	{"max.message.bytes exceeds the segment size", []side{
 		{"", "segment.bytes=1048576 max.message.bytes=1048589", "segment.bytes=1048576"},
 	}},
-	{"Total retention is smaller than a segment", []side{
-		{"", "tiered retention.bytes=1073741823", "tiered retention.bytes=1073741824"},
-	}},
-	{"Timestamps in the future keep data", []side{
-		{"", "tiered message.timestamp.after.max.ms=31536000001", "tiered message.timestamp.after.max.ms=31536000000"},
-		{"", "tiered message.timestamp.after.max.ms=9223372036854775807", "message.timestamp.after.max.ms=31536000001"},
-	}},
 	// 1 MiB holds 87381 entries; 87380 of them, each for 4097 bytes, are 357995860.
-	{"Index closes segments before they are full", []side{
+	{"Full index rolls segments early", []side{
 		{
-			"", "segment.index.bytes=1048576 segment.bytes=357995861",
-			"segment.index.bytes=1048576 segment.bytes=357995860",
+			"", "segment.index.bytes=1048576 segment.bytes=715991721",
+			"segment.index.bytes=1048576 segment.bytes=715991720",
 		},
 	}},
 }
@@ -353,7 +349,7 @@ func TestCheck_RefusesLocalRetentionExactlyWhereKafkaDoes(t *testing.T) {
 	})
 }
 
-var offer = regexp.MustCompile(`Set it to (?:at least |at most )?(-?[a-z0-9]+)`)
+var offer = regexp.MustCompile(`Set [a-z.]+ to (?:at least |at most )?(-?[a-z0-9]+)`)
 
 // choices are values on both sides of what the rules ask for.
 var choices = map[string]string{

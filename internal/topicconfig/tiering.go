@@ -4,7 +4,6 @@
 package topicconfig
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -71,15 +70,15 @@ func (c *check) cleanupPolicy() {
 	case !ok || !c.tiered():
 	case policy.Compact:
 		c.errorf("Tiered topic cannot be compacted", about,
-			"%s does not work with tiered storage. Set it to delete, or leave %s out.",
+			"%s does not work with tiered storage. Set cleanup.policy to delete, or leave %s out.",
 			c.value(CleanupPolicy), RemoteStorageEnable)
 	case policy.Delete:
 	case c.Version == Version{4, 1}:
-		c.errorf(emptyPolicy, about, "Kafka 4.1 refuses %s on a tiered topic. Set it to delete.",
+		c.errorf(emptyPolicy, about, "Kafka 4.1 refuses %s on a tiered topic. Set cleanup.policy to delete.",
 			c.value(CleanupPolicy))
 	default:
 		c.warnf(emptyPolicy, about,
-			"with %s, Kafka still deletes data after %s and beyond %s. Set it to delete.",
+			"with %s, Kafka still deletes data after %s and beyond %s. Set cleanup.policy to delete.",
 			c.value(CleanupPolicy), RetentionMs, RetentionBytes)
 	}
 }
@@ -119,7 +118,7 @@ func (c *check) amazonMSK() {
 	policy, known := c.policy()
 	if c.wasTiered() && had && known && !policy.Compact && !Equal(CleanupPolicy, before, c.After[CleanupPolicy]) {
 		c.warnf("Cleanup policy of a tiered topic is fixed on Amazon MSK", keys{CleanupPolicy},
-			"Amazon MSK does not change the cleanup.policy of a tiered topic. Set it to %s again.", before)
+			"Amazon MSK does not change the cleanup.policy of a tiered topic. Set cleanup.policy to %s again.", before)
 	}
 	if !c.tiered() {
 		return
@@ -164,8 +163,8 @@ func (c *check) localRetention() {
 				d.local)
 		}
 		c.add(severity, title, keys{d.local, d.total, RemoteStorageEnable, RemoteLogCopyDisable},
-			fmt.Sprintf("%s %s %s. Set it to at most %s, or raise %s.%s",
-				c.value(d.local), is, c.value(d.total), amount(d.local, most), d.total, both))
+			fmt.Sprintf("%s %s %s. Set %s to at most %s, or raise %s.%s",
+				c.value(d.local), is, c.value(d.total), d.local, amount(d.local, most), d.total, both))
 	}
 }
 
@@ -193,8 +192,8 @@ func (c *check) copyDisabled() {
 			c.errorf("Local retention must be the total while copying is disabled",
 				keys{d.local, RemoteLogCopyDisable, d.total, RemoteStorageEnable},
 				"%s does not work with %s = true: without copies, brokers have to keep new data for the whole of %s. "+
-					"Set it to -2.",
-				c.value(d.local), RemoteLogCopyDisable, d.total)
+					"Set %s to -2.",
+				c.value(d.local), RemoteLogCopyDisable, d.total, d.local)
 		}
 	}
 }
@@ -281,95 +280,4 @@ func (c *check) onlyRemote() string {
 		return "all data that only the remote tier holds"
 	}
 	return "all data " + strings.Join(lost, " or ")
-}
-
-// defaultCheckIntervalMs is log.retention.check.interval.ms where nobody set it
-// (ServerLogConfigs.java, Apache Kafka 4.4).
-const defaultCheckIntervalMs = 5 * minuteMs
-
-// localSavings: with both local limits -2, brokers keep as much as without tiers.
-func (c *check) localSavings() {
-	ms, bytes, ok := c.numbers(LocalRetentionMs, LocalRetentionBytes)
-	if ok && c.copies() && ms == followTotal && bytes == followTotal {
-		c.advisef("Tiered storage frees no local disk",
-			keys{LocalRetentionMs, LocalRetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},
-			"brokers keep all data until it expires, and the remote tier holds a second copy. "+
-				"Set %s or %s to what the brokers should keep.", LocalRetentionMs, LocalRetentionBytes)
-	}
-}
-
-// oldVersions: versions from 3.6 to 3.8 may take -2 for no limit, and free local disk only
-// as the remote tier expires (KAFKA-17360). On 3.6 the newest segment of an idle partition
-// never leaves (KAFKA-15047).
-func (c *check) oldVersions() {
-	if !c.copies() || !c.Version.AtLeast(3, 6) || !c.Version.Before(3, 9) {
-		return
-	}
-	for _, d := range dimensions {
-		if local, total, ok := c.numbers(d.local, d.total); ok && local == followTotal && total >= 0 {
-			c.advisef("Local retention of -2 may mean no limit on this version", keys{d.local, RemoteStorageEnable},
-				"Kafka %s may read %s = -2 as no limit (KAFKA-17360).%s",
-				c.Version, d.local, c.offer(d.local, "", c.mostLocal(total)))
-		}
-	}
-	if c.Version.Before(3, 7) {
-		c.advisef("Newest segment of an idle partition never expires on this version", keys{RemoteStorageEnable},
-			"Kafka 3.6 never deletes the newest segment of a tiered partition that gets no new records "+
-				"(KAFKA-15047). To fix it, upgrade to Kafka 3.7.")
-	}
-}
-
-// shortLocalRetention: a local limit that is over before the next retention check makes
-// every pause in writing close a small segment (from 3.7 on; before, only an append closed
-// one), and each becomes a set of remote objects. By size only 0 does that; any other limit
-// below segment.bytes has no effect, as the open segment stays local.
-func (c *check) shortLocalRetention() {
-	if !c.copies() {
-		return
-	}
-	const tooShort = "Local retention ends before the next check"
-	interval := cmp.Or(c.CheckIntervalMs, defaultCheckIntervalMs)
-	closes := !c.Version.Before(3, 7)
-	if ms, ok := c.number(LocalRetentionMs); ok && closes && ms >= 0 && ms < interval {
-		c.advisef(tooShort, keys{LocalRetentionMs, RemoteStorageEnable},
-			"%s is shorter than the brokers' check interval, so every pause in writing closes a small segment.%s",
-			c.value(LocalRetentionMs), c.offer(LocalRetentionMs, "at least ", interval))
-	}
-	local, segment, ok := c.numbers(LocalRetentionBytes, SegmentBytes)
-	switch offer := c.offer(LocalRetentionBytes, "at least ", segment); {
-	case !ok || local < 0 || local >= segment:
-	case local == 0 && closes:
-		c.advisef(tooShort, keys{LocalRetentionBytes, RemoteStorageEnable},
-			"%s makes every check close a small segment.%s", c.value(LocalRetentionBytes), offer)
-	default:
-		c.advisef("Local retention is smaller than a segment",
-			keys{LocalRetentionBytes, SegmentBytes, RemoteStorageEnable},
-			"%s is less than %s, and the open segment always stays on the brokers.%s",
-			c.value(LocalRetentionBytes), c.value(SegmentBytes), offer)
-	}
-}
-
-// unusedLocalRetention: a local limit has no effect while the topic is not tiered, and one
-// above the total will stop it from being tiered.
-func (c *check) unusedLocalRetention() {
-	for _, d := range dimensions {
-		local, total, ok := c.numbers(d.local, d.total)
-		if ok && c.untiered() && total >= 0 && local != followTotal &&
-			(local == noLimit || local > c.mostLocal(total)) {
-			c.advisef("Local retention has no effect yet", keys{d.local, d.total, RemoteStorageEnable},
-				"%s has no effect without tiered storage, and is too high to switch tiered storage on.%s",
-				c.value(d.local), c.offer(d.local, "at most ", c.mostLocal(total)))
-		}
-	}
-}
-
-// endlessRemote: neither time nor size ends the remote tier.
-func (c *check) endlessRemote() {
-	ms, bytes, ok := c.numbers(RetentionMs, RetentionBytes)
-	if ok && c.copies() && ms < 0 && bytes < 0 {
-		c.advisef("Remote tier grows without end",
-			keys{RetentionMs, RetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},
-			"neither %s nor %s has a limit, so remote data is never deleted. Set one of them.",
-			RetentionMs, RetentionBytes)
-	}
 }

@@ -1,0 +1,109 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package kafka
+
+import (
+	"context"
+	"errors"
+	"maps"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+)
+
+// consumerGroups are the groups of the cluster, by topic.
+type consumerGroups struct {
+	byTopic    map[string][]quota.Group
+	incomplete bool
+}
+
+// Consumers returns the groups that have offsets for a topic or are consuming it. All groups are read once per process.
+// Failures only make the result incomplete.
+func (c *Client) Consumers(ctx context.Context, topic string) quota.Consumers {
+	groups, _ := c.groups.get(func() (consumerGroups, error) { return c.readGroups(ctx), ctx.Err() })
+	return quota.Consumers{Groups: groups.byTopic[topic], Incomplete: groups.incomplete}
+}
+
+func (c *Client) readGroups(ctx context.Context) consumerGroups {
+	admin := kadm.NewClient(c.kgo)
+	listing, cancel := c.within(ctx, c.config.RequestTimeout/3)
+	defer cancel()
+	listed, err := admin.ListGroups(listing)
+	groups := consumerGroups{byTopic: map[string][]quota.Group{}, incomplete: err != nil}
+	maps.DeleteFunc(listed, func(_ string, g kadm.ListedGroup) bool { return g.GroupType == "share" }) // no commits
+
+	ctx, cancel = c.within(ctx, c.config.RequestTimeout/3) // an unresponsive broker uses up the first deadline
+	defer cancel()
+	fetched := admin.FetchManyOffsets(ctx, listed.Groups()...)
+
+	// kadm fails a whole description if one group is denied, so only readable groups are described.
+	for name, response := range fetched {
+		if response.Err != nil {
+			groups.incomplete = true
+			delete(listed, name)
+		}
+	}
+	assigned, err := assignments(ctx, admin, listed)
+	groups.incomplete = groups.incomplete || err != nil
+
+	for name := range listed {
+		for topic, committed := range committedOffsets(fetched[name].Fetched, assigned[name]) {
+			groups.byTopic[topic] = append(groups.byTopic[topic],
+				quota.Group{Name: name, Committed: committed, Consuming: len(assigned[name][topic]) > 0})
+		}
+	}
+	return groups
+}
+
+// assignments returns the partitions of each group's members. Each group protocol has its own request (KIP-848).
+func assignments(ctx context.Context, admin *kadm.Client, listed kadm.ListedGroups) (map[string]kadm.TopicsSet, error) {
+	var classic, consumer []string
+	for name, group := range listed {
+		switch {
+		case group.State == "Empty":
+		case group.GroupType == "consumer":
+			consumer = append(consumer, name)
+		case group.ProtocolType == "consumer":
+			classic = append(classic, name)
+		}
+	}
+
+	var failed error
+	assigned := map[string]kadm.TopicsSet{}
+	if len(classic) > 0 {
+		described, err := admin.DescribeGroups(ctx, classic...)
+		for name, group := range described {
+			assigned[name] = group.AssignedPartitions()
+		}
+		failed = err
+	}
+	if len(consumer) > 0 {
+		described, err := admin.DescribeConsumerGroups(ctx, consumer...)
+		for name, group := range described {
+			assigned[name] = group.AssignedPartitions()
+		}
+		failed = errors.Join(failed, err)
+	}
+	return assigned, failed
+}
+
+// committedOffsets has an entry for each topic that a group has committed or is assigned.
+func committedOffsets(fetched kadm.OffsetResponses, assigned kadm.TopicsSet) map[string]map[int32]int64 {
+	offsets := map[string]map[int32]int64{}
+	for topic := range assigned {
+		offsets[topic] = map[int32]int64{}
+	}
+
+	fetched.Each(func(o kadm.OffsetResponse) {
+		if o.Err != nil || o.At < 0 {
+			return
+		}
+		if offsets[o.Topic] == nil {
+			offsets[o.Topic] = map[int32]int64{}
+		}
+		offsets[o.Topic][o.Partition] = o.At
+	})
+	return offsets
+}

@@ -1,0 +1,169 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package plan
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
+)
+
+// The titles of these diagnostics name the topic, because Terraform shows only one warning per title. Pipelines
+// recognize the warnings by "be deleted".
+
+// Evidence is what the cluster reports about a topic's records and consumers. Any of it may be missing.
+type Evidence struct {
+	Stored    quota.Stored
+	Offsets   []quota.Offsets
+	Consumers quota.Consumers
+}
+
+// AffectsRecords reports whether the topic may have records today that the loss deletes.
+func (l Loss) AffectsRecords(e Evidence) bool {
+	stored, lost := l.measure(e.Stored, e.Offsets)
+	return !stored.none() && (l.deletesTopic || len(l.effects(lost)) > 0)
+}
+
+func (l Loss) effects(lost volume) []string {
+	var effects []string
+	switch {
+	case l.gaps && l.byTime() && lost.none():
+		effects = append(effects, "deletes records older than "+units.ReadableMs(l.AgeMs()))
+	case l.gaps && l.byTime():
+		effects = append(effects, "deletes records older than "+units.ReadableMs(l.AgeMs())+" or beyond retention.bytes")
+	case !lost.none():
+		effects = append(effects, lost.deleted())
+	}
+
+	if l.compacts {
+		effects = append(effects, "keeps only the newest record of each key: it deletes all records without a key")
+	}
+	if l.compactsSooner {
+		effects = append(effects, "deletes superseded records or tombstones sooner")
+	}
+	return effects
+}
+
+// Warn reports the records that are deleted. The amount is an upper bound, because Kafka deletes whole segments.
+func (l Loss) Warn(e Evidence) []problem.Problem {
+	if l.deletesTopic {
+		return l.warnDeletion(e)
+	}
+	if !l.AffectsRecords(e) {
+		return nil
+	}
+	return []problem.Problem{problem.Warnf(l.causes[0], fmt.Sprintf("Records will be deleted from topic %q", l.topic),
+		"%s", l.describe(e))}
+}
+
+// Reject is the error for a loss that is not allowed. It prints the line that allows it.
+func (l Loss) Reject(e Evidence) []problem.Problem {
+	var entries []string
+	for _, key := range l.needConsent() {
+		value := strconv.Quote(l.after.Settings[key])
+		if n, err := l.after.Settings.Integer(key); err == nil {
+			value = strconv.FormatInt(n, 10)
+		}
+		entries = append(entries, fmt.Sprintf("%q = %s", key, value))
+	}
+
+	return []problem.Problem{problem.Errorf(l.causes[0], titleNotAllowed(l.topic),
+		"%s\nTo accept the loss despite data_loss_protection, set this in the kafkastorage_topic:\n"+
+			"  allow_data_loss = { %s }", l.describe(e), strings.Join(entries, ", "))}
+}
+
+func titleNotAllowed(topic string) string {
+	return fmt.Sprintf("Data loss is not allowed for topic %q", topic)
+}
+
+func (l Loss) describe(e Evidence) string {
+	if !l.AffectsRecords(e) {
+		return fmt.Sprintf("With %s, Kafka can delete records that it would have kept, although none are affected "+
+			"right now.\n%s", l.describeCauses(), l.howToKeep())
+	}
+
+	stored, lost := l.measure(e.Stored, e.Offsets)
+	return fmt.Sprintf("Topic %q %s. With %s, Kafka %s.\n%s%s", l.topic, stored.held(), l.describeCauses(),
+		strings.Join(l.effects(lost), ", and "), l.describeConsumers(e), l.howToKeep())
+}
+
+func (l Loss) warnDeletion(e Evidence) []problem.Problem {
+	stored, _ := l.measure(e.Stored, e.Offsets)
+	title, content := "Topic with data will be deleted", stored.held()
+	if stored.none() {
+		if len(l.affectedGroups(e)) == 0 {
+			return nil
+		}
+		title, content = "Topic with consumers will be deleted", "is empty"
+	}
+
+	return []problem.Problem{problem.Warnf("name", fmt.Sprintf("%s: %q", title, l.topic),
+		"Topic %q %s.\n%sTo protect topics, set deletion_protection = true.", l.topic, content, l.describeConsumers(e))}
+}
+
+func (l Loss) describeCauses() string {
+	var causes []string
+	for _, key := range l.causes {
+		_, isOverride := l.after.Own[key]
+		causes = append(causes, l.after.Settings.Explain(key, isOverride))
+	}
+	return strings.Join(causes, " and ")
+}
+
+func (l Loss) howToKeep() string {
+	if l.untiers {
+		return "To stop copying and keep the data until it expires, keep tiered storage enabled, remove the local " +
+			`retention and set "remote.log.copy.disable" = "true".`
+	}
+
+	var settings []string
+	for _, key := range l.causes {
+		settings = append(settings, fmt.Sprintf("%q = %q", key, l.live.Settings[key]))
+	}
+	return "To keep the records, set " + strings.Join(settings, " and ") + "."
+}
+
+// WarnUnknownLoss warns at plan time about an unknown setting, because a warning during apply comes too late.
+func (c Change) WarnUnknownLoss() []problem.Problem {
+	key := c.UnknownLossSetting()
+	return []problem.Problem{problem.Warnf(key, fmt.Sprintf("Records may be deleted from topic %q", c.After.Name),
+		"%s is not known until apply. To see what Kafka deletes, first apply its dependencies with -target.", key)}
+}
+
+// RejectRemovals is for a protected topic on a cluster whose defaults cannot be read. Any setting that falls back to
+// them may then delete records.
+func (c Change) RejectRemovals() []problem.Problem {
+	for _, key := range c.Settings.Remove {
+		if slices.Contains(LossSettings(), key) {
+			return []problem.Problem{problem.Errorf("config", titleNotAllowed(c.After.Name),
+				"Without %s, the topic inherits a default that cannot be read and may delete records. Set %[1]s in "+
+					"config, or grant DescribeConfigs on the cluster.", key)}
+		}
+	}
+	return nil
+}
+
+// CheckAdopted names the overrides that an adopted topic loses. Terraform shows it as a new topic, without them.
+func (c *Cluster) CheckAdopted(change Change) []problem.Problem {
+	var entries []string
+	after := c.Result(change).Settings
+	for _, key := range change.Settings.Remove {
+		if own := change.Before.Settings[key]; !topicconfig.Equal(key, own, after[key]) {
+			entries = append(entries, fmt.Sprintf("%q = %q", key, own))
+		}
+	}
+	if len(entries) == 0 {
+		return nil
+	}
+
+	return []problem.Problem{problem.Warnf("config", fmt.Sprintf("Existing topic loses settings: %q", change.After.Name),
+		"The topic already exists and will be adopted. To keep its overrides, add them to config:\n  %s",
+		strings.Join(entries, ", "))}
+}

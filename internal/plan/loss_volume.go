@@ -1,0 +1,128 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package plan
+
+import (
+	"math/big"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
+)
+
+// volume is an amount of records: in bytes of one replica, both tiers together, or else in records. Nil and -1 are not
+// known.
+type volume struct {
+	bytes   *big.Rat
+	records int64
+}
+
+func (v volume) none() bool { return v.records == 0 || v.bytes != nil && v.bytes.Sign() <= 0 }
+
+func (v volume) held() string {
+	switch {
+	case v.bytes != nil:
+		return "stores " + v.readable()
+	case v.records > 0:
+		return "stores " + units.Count(v.records, "record")
+	}
+	return "may store data"
+}
+
+func (v volume) deleted() string {
+	switch {
+	case v.bytes != nil:
+		return "deletes up to " + v.readable() + " of it"
+	case v.records > 0:
+		return "deletes up to " + units.Count(v.records, "record")
+	}
+	return "may delete records"
+}
+
+// readable formats the bytes, rounded up.
+func (v volume) readable() string {
+	up := new(big.Int).Sub(v.bytes.Denom(), big.NewInt(1))
+	return units.Readable(up.Quo(up.Add(up, v.bytes.Num()), v.bytes.Denom()))
+}
+
+// plus adds two amounts. What is not known of one is not known of both.
+func (v volume) plus(other volume) volume {
+	sum := volume{records: v.records + other.records}
+	if v.records < 0 || other.records < 0 {
+		sum.records = -1
+	}
+	if v.bytes != nil && other.bytes != nil {
+		sum.bytes = new(big.Rat).Add(v.bytes, other.bytes)
+	}
+	return sum
+}
+
+// measure adds up what the partitions hold and lose. offsets are by partition; none where they are not known.
+func (l Loss) measure(stored quota.Stored, offsets []quota.Offsets) (holds, lost volume) {
+	holds, lost = volume{bytes: new(big.Rat)}, volume{bytes: new(big.Rat)}
+	var bytes, records int64 // on the brokers
+	for id, at := range offsets {
+		bytes, records = bytes+stored.Partitions[int32(id)], records+at.End-at.LocalStart
+	}
+	var record *big.Rat
+	if records > 0 {
+		record = big.NewRat(bytes, records)
+	}
+	for id := range int32(max(l.live.Partitions, 1)) {
+		var size *big.Rat
+		if bytes, known := stored.Partitions[id]; known {
+			size = big.NewRat(bytes, 1)
+		}
+		var at *quota.Offsets
+		if int(id) < len(offsets) {
+			at = &offsets[id]
+		}
+		has, loses := l.partition(size, record, at)
+		holds, lost = holds.plus(has), lost.plus(loses)
+	}
+	return holds, lost
+}
+
+// partition does so for one partition, whose records count as equally large. size is what a broker has of it, and
+// record the topic's average, for a partition that is in the remote tier only; nil is not known.
+func (l Loss) partition(size, record *big.Rat, at *quota.Offsets) (holds, lost volume) {
+	aged := l.byTime() && !l.gaps
+	most, sized := l.bytes.Bounded()
+	holds, lost = volume{size, -1}, volume{nil, -1}
+	switch {
+	case at != nil:
+		all, local, gone := at.End-at.Start, at.End-at.LocalStart, int64(0)
+		if aged {
+			gone = max(gone, at.Recent-at.Start)
+		}
+		if l.untiers {
+			gone = max(gone, at.LocalStart-at.Start)
+		}
+		if size != nil && local == 0 {
+			size, local = record, 1
+		}
+		holds = volume{scale(size, big.NewRat(all, max(local, 1))), all}
+		lost.bytes = scale(holds.bytes, big.NewRat(gone, max(all, 1)))
+		if !sized || gone == all {
+			lost.records = gone
+		}
+	case l.live.Settings.IsTiered():
+		holds.bytes = nil // there may be more in the remote tier
+	case !aged && size != nil:
+		lost.bytes = new(big.Rat)
+	}
+	if sized && lost.bytes != nil {
+		if over := new(big.Rat).Sub(holds.bytes, big.NewRat(most, 1)); over.Cmp(lost.bytes) > 0 {
+			lost.bytes = over
+		}
+	}
+	return holds, lost
+}
+
+// scale multiplies a size that may be unknown.
+func scale(size, factor *big.Rat) *big.Rat {
+	if size == nil {
+		return nil
+	}
+	return new(big.Rat).Mul(size, factor)
+}

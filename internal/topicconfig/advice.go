@@ -1,0 +1,222 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package topicconfig
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+)
+
+// advice is a substantial effect of valid settings that the user probably did not ask for.
+type advice struct {
+	title, text string
+	about       keys
+	// extent measures the effect, so that a change which does not worsen it stays quiet.
+	extent float64
+}
+
+// adviceRules return nil if they have nothing to say. Unless noted, the source is UnifiedLog.java, Apache Kafka 4.4.
+var adviceRules = []func(*check) *advice{
+	adviseLateDeletion, adviseIgnoredRetention, adviseManySegments, adviseLargeMessages, adviseFullIndex,
+	adviseNoLocalSavings, adviseShortLocalRetention, adviseInheritedInfiniteRetention,
+}
+
+// advise reports the effects that this change causes or worsens.
+func (c *check) advise() {
+	before := &check{Tiering: c.Tiering, TieredChange: TieredChange{
+		After: c.Before, Own: c.OwnBefore, Load: c.LoadBefore,
+	}}
+	for _, rule := range adviceRules {
+		found := rule(c)
+		if found == nil {
+			continue
+		}
+		if earlier := rule(before); earlier == nil || found.extent > earlier.extent {
+			c.add(problem.Advice, found.title, found.about, found.text)
+		}
+	}
+}
+
+// adviseLateDeletion reports records that live more than three times as long as retention.ms, because retention does
+// not delete the active segment while it receives records.
+func adviseLateDeletion(c *check) *advice {
+	policy, _ := c.policy()
+	retention, active, ok := c.numbers(RetentionMs, SegmentMs)
+	if !ok || !policy.Delete || c.Service != nil && !c.Service.Allows(SegmentMs) {
+		return nil
+	}
+	if lag, ok := c.number("max.compaction.lag.ms"); ok && policy.Compact { // LogConfig.maxSegmentMs
+		active = min(active, lag)
+	}
+
+	cause := c.value(SegmentMs)
+	if segment, ok := c.number(SegmentBytes); ok && c.Load.BytesPerSecond > 0 {
+		if fill := segment * 1000 / c.Load.BytesPerSecond; fill < active {
+			active, cause = fill, c.value(SegmentBytes)+" at this throughput"
+		}
+	}
+
+	// A retention below a minute is meant to empty the topic.
+	if retention < minuteMs || looksLikeSeconds(retention) || active <= hourMs || active/2 <= retention {
+		return nil
+	}
+
+	about := keys{SegmentMs, RetentionMs}
+	if c.Own[RetentionMs] { // otherwise the cluster's defaults cause it
+		about = append(about, SegmentBytes, CleanupPolicy, Throughput, Partitions)
+	}
+	return &advice{
+		title: "Records outlive retention.ms", extent: float64(active) / float64(retention),
+		about: about,
+		text: fmt.Sprintf("with %s, a segment can stay active for %s, and %s only starts after it rolls.%s",
+			cause, span(active), c.value(RetentionMs), c.offer(SegmentMs, "at most ", max(retention, hourMs))),
+	}
+}
+
+func adviseIgnoredRetention(c *check) *advice {
+	policy, _ := c.policy()
+	if !policy.Compact || policy.Delete || !c.untiered() {
+		return nil
+	}
+
+	for _, key := range []string{RetentionMs, RetentionBytes} {
+		limit, ok := c.number(key)
+		if !ok || !c.Own[key] || limit <= 0 || limit == math.MaxInt64 {
+			continue
+		}
+		return &advice{
+			title: "Retention has no effect on a compacted topic", about: keys{key, CleanupPolicy},
+			extent: -float64(limit), // the lower the limit, the more the user expects to be deleted
+			text: fmt.Sprintf(`%s deletes nothing with cleanup.policy = compact. Remove %s, or use "compact,delete" `+
+				"to delete old records even if they are the latest of their key.", c.value(key), key),
+		}
+	}
+	return nil
+}
+
+// maxSegments exhausts Linux's default vm.max_map_count of 65,530, at two index files per segment (Apache Kafka
+// documentation, Hardware and OS).
+const maxSegments = 65_530 / 2
+
+func adviseManySegments(c *check) *advice {
+	policy, _ := c.policy()
+	ms, bytes, ok := c.numbers(RetentionMs, RetentionBytes)
+	if c.copies() {
+		ms, _ = c.localLimit(byTime)
+		bytes, _ = c.localLimit(bySize)
+	}
+	if !ok || !policy.Delete || policy.Compact { // the log cleaner merges segments
+		return nil
+	}
+
+	key, limit := SegmentMs, int64(yearMs)
+	switch {
+	case bytes >= 0 && bytes < math.MaxInt64:
+		key, limit = SegmentBytes, bytes
+	case ms >= 0:
+		limit = min(ms, limit)
+	}
+
+	// With segments of the default size, a huge limit is a safety cap and not a plan to fill it.
+	segment, ok := c.number(key)
+	usual, _ := KafkaDefaults().Integer(key)
+	segments := float64(limit) / float64(segment) * float64(c.Load.ReplicasPerBroker)
+	if !ok || segment >= usual || segments <= maxSegments {
+		return nil
+	}
+	return &advice{
+		title: "Topic can have too many segments", extent: segments,
+		about: keys{key, RetentionMs, RetentionBytes, LocalRetentionMs, LocalRetentionBytes, CleanupPolicy, Partitions},
+		text: fmt.Sprintf("with %s, a broker can have %.0f segments of this topic. Above %d it can run out of memory "+
+			"maps (vm.max_map_count). Raise %s, or lower the retention.", c.value(key), segments, maxSegments, key),
+	}
+}
+
+// adviseLargeMessages tolerates 12 bytes, by which the default max.message.bytes exceeds the smallest segment.
+func adviseLargeMessages(c *check) *advice {
+	message, segment, ok := c.numbers(MaxMessageBytes, SegmentBytes)
+	if !ok || message-12 <= segment {
+		return nil
+	}
+	return &advice{
+		title: "max.message.bytes exceeds the segment size", about: keys{MaxMessageBytes, SegmentBytes},
+		extent: float64(message - segment),
+		text: fmt.Sprintf("%s is more than %s, so Kafka rejects batches of that size.%s",
+			c.value(MaxMessageBytes), c.value(SegmentBytes), c.offer(MaxMessageBytes, "at most ", segment)),
+	}
+}
+
+// adviseFullIndex reports a time index that rolls segments at less than half their size. It gets an entry after more
+// than index.interval.bytes, and keeps one slot free (LogSegment.java and TimeIndex.java).
+func adviseFullIndex(c *check) *advice {
+	index, hasIndex := c.number(SegmentIndexBytes)
+	segment, interval, ok := c.numbers(SegmentBytes, IndexIntervalBytes)
+	indexed := (index/timeEntryBytes - 1) * (interval + 1) // both are 32-bit settings
+	if !ok || !hasIndex || index < timeEntryBytes || 2*indexed >= segment {
+		return nil
+	}
+
+	entries := (segment + interval) / (interval + 1)
+	return &advice{
+		title: "Full index rolls segments early", about: keys{SegmentIndexBytes, IndexIntervalBytes, SegmentBytes},
+		extent: float64(segment - indexed),
+		text: fmt.Sprintf("%s can be full after %s, long before the segment reaches %s.%s",
+			c.value(SegmentIndexBytes), size(indexed), c.value(SegmentBytes),
+			c.offer(SegmentIndexBytes, "at least ", timeEntryBytes*(entries+1))),
+	}
+}
+
+func adviseNoLocalSavings(c *check) *advice {
+	ms, bytes, ok := c.numbers(LocalRetentionMs, LocalRetentionBytes)
+	isExplicit := c.Own[LocalRetentionMs] || c.Own[LocalRetentionBytes]
+	if !ok || !c.copies() || isExplicit || ms != followTotal || bytes != followTotal {
+		return nil
+	}
+	return &advice{
+		title: "Tiered storage frees no local disk",
+		about: keys{LocalRetentionMs, LocalRetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},
+		text: "the brokers keep all data until it expires, and the remote tier stores a second copy. " +
+			"Set local.retention.ms or local.retention.bytes to what the brokers should keep.",
+	}
+}
+
+// defaultCheckIntervalMs is the default log.retention.check.interval.ms (ServerLogConfigs.java).
+const defaultCheckIntervalMs = 5 * minuteMs
+
+// adviseShortLocalRetention reports a local retention that expires the active segment at every check. From Kafka 3.7
+// on, that rolls it, and each small segment becomes a set of remote objects.
+func adviseShortLocalRetention(c *check) *advice {
+	if !c.copies() || c.Version.Before(3, 7) {
+		return nil
+	}
+
+	key, least := LocalRetentionMs, cmp.Or(c.CheckIntervalMs, defaultCheckIntervalMs)
+	if ms, ok := c.number(LocalRetentionMs); !ok || ms < 0 || ms >= least {
+		bytes, segment, ok := c.numbers(LocalRetentionBytes, SegmentBytes)
+		if !ok || bytes != 0 {
+			return nil
+		}
+		key, least = LocalRetentionBytes, segment
+	}
+	return &advice{
+		title: "Local retention ends before the next check", about: keys{key, RemoteStorageEnable},
+		text: fmt.Sprintf("with %s, every retention check can roll a small segment and copy it to the remote tier.%s",
+			c.value(key), c.offer(key, "at least ", least)),
+	}
+}
+
+func adviseInheritedInfiniteRetention(c *check) *advice {
+	ms, bytes, ok := c.numbers(RetentionMs, RetentionBytes)
+	if !ok || !c.copies() || c.Own[RetentionMs] || ms >= 0 || bytes >= 0 {
+		return nil
+	}
+	return &advice{
+		title: "Remote data is never deleted",
+		about: keys{RetentionMs, RetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},
+		text:  "the cluster's default retention is infinite. Set retention.ms on the topic, to -1 if that is intended.",
+	}
+}
