@@ -21,9 +21,10 @@ locals {
   budget  = lookup(local.budgets, local.team, "${local.team} is not in budgets.yaml")
 }
 
-# Set the brokers and the login in the environment.
+# Set the brokers and the credentials in the environment.
 provider "kafkastorage" {
-  deletion_protection = true
+  deletion_protection  = true
+  data_loss_protection = true
 
   storage_quota {
     topic_prefix = local.prefix

@@ -12,6 +12,7 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
@@ -178,4 +179,31 @@ func TestDocs_FleetByTime(t *testing.T) {
 func TestDocs_QuickstartTest(t *testing.T) {
 	t.Parallel()
 	copyExample(t, "quickstart").MustRun(tftest.Success, "test", "-no-color")
+}
+
+func TestDocs_FleetReportsDataLoss(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	f := newFleet(t, fake)
+	f.shell(tftest.Success, "rm teams/payments.yaml; terraform init; ./each-team.sh terraform apply")
+	ages := kafkatest.Every(24*time.Hour, 7)
+	if err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), "orders.created", 100, ages); err != nil {
+		t.Fatal(err)
+	}
+
+	f.edit("orders", func(orders string) string { return strings.Replace(orders, "7d", "5d", 1) })
+	f.step(tftest.Failure, "Apply")
+	f.step(tftest.Failure, "Plan")
+	consent := regexp.MustCompile(`allow_data_loss: .*`).FindString(readText(filepath.Join(f.Dir, "README.md")))
+	f.report().Contains(t, "Error: "+titleNotAllowed, consent)
+
+	f.edit("orders", func(orders string) string { return orders + "  " + consent + "\n" })
+	f.step(tftest.Success, "Plan")
+	f.report().Contains(t, "Warning: "+titleDeletes)
+
+	f.edit("orders", func(orders string) string { return orders + `  "x\r# heading": 1` })
+	f.step(tftest.Failure, "Plan")
+	if report := f.report().Text; !strings.Contains(report, "\n    # heading") {
+		t.Errorf("a key is not plain text:\n%s", report)
+	}
 }

@@ -2,7 +2,6 @@
 
 payments.accounts:
   partitions: 3
-  size: 1GiB
   config:
     cleanup.policy: compact
 

@@ -71,49 +71,53 @@ locals {
 
   keys = [
     "partitions", "replication_factor", "size", "keep", "config", "producers", "consumers", "deletion_protection",
+    "allow_data_loss",
   ]
-  unknown = { for name, entry in local.entries : name => setsubtract(keys(entry), local.keys) }
+  unknown     = { for name, entry in local.entries : name => setsubtract(keys(entry), local.keys) }
+  occurrences = { for name in local.names : name => name... }
+
+  errors = {
+    for name, entry in local.entries : name => compact([
+      startswith(name, var.prefix) ? "" : "the name must begin with ${var.prefix}",
+      try(length(local.occurrences[name]), 1) == 1 ? "" : "the file has this topic twice.",
+      length(local.unknown[name]) == 0 ? "" :
+      "unknown key ${join(", ", local.unknown[name])}. Use ${join(", ", local.keys)}.",
+
+      # A setting without a value would be removed from the topic.
+      can(merge(local.decoded[name], {})) && can(merge(try(entry.config, {}), {})) &&
+      can(merge(try(entry.allow_data_loss, {}), {})) && !strcontains(jsonencode(entry), ":null") ? "" :
+      "write each setting on a line of its own, as name: value.",
+
+      local.size[name] != null || try(entry.size, null) == null ? "" : "write the size as 512MiB or 5GiB.",
+      local.keep[name] != null || try(entry.keep, null) == null ? "" : "write how long to keep messages as 12h or 3d.",
+    ])
+  }
+
+  # Terraform walks the whole for_each value, and every local that a resource refers to, once for each instance. So each
+  # topic is one JSON string, and the resource only refers to each.value.
+  instances = tomap({
+    for name, entry in local.entries : name => jsonencode(merge(local.topics[name], {
+      deletion_protection = try(entry.deletion_protection, null)
+      allow_data_loss     = try(entry.allow_data_loss, null)
+      errors              = join(" ", local.errors[name])
+    }))
+  })
 }
 
 resource "kafkastorage_topic" "this" {
-  for_each = local.entries
+  for_each = local.instances
 
   name                = each.key
-  partitions          = local.topics[each.key].partitions
-  replication_factor  = local.topics[each.key].replication_factor
-  config              = length(local.topics[each.key].config) > 0 ? local.topics[each.key].config : null
-  deletion_protection = try(each.value.deletion_protection, null)
+  partitions          = jsondecode(each.value).partitions
+  replication_factor  = jsondecode(each.value).replication_factor
+  config              = length(jsondecode(each.value).config) > 0 ? jsondecode(each.value).config : null
+  deletion_protection = jsondecode(each.value).deletion_protection
+  allow_data_loss     = jsondecode(each.value).allow_data_loss
 
   lifecycle {
     precondition {
-      condition     = startswith(each.key, var.prefix)
-      error_message = "${each.key}: the name must begin with ${var.prefix}"
-    }
-    precondition {
-      condition     = length([for name in local.names : name if name == each.key]) < 2
-      error_message = "${each.key}: the file has this topic twice."
-    }
-
-    # A setting without a value would be removed from the topic.
-    precondition {
-      condition = (
-        can(merge(local.decoded[each.key], {})) && can(merge(try(each.value.config, {}), {})) &&
-        !strcontains(jsonencode(each.value), ":null")
-      )
-      error_message = "${each.key}: write each setting on a line of its own, as name: value."
-    }
-    precondition {
-      condition     = length(local.unknown[each.key]) == 0
-      error_message = "${each.key}: unknown key ${join(", ", local.unknown[each.key])}. Use ${join(", ", local.keys)}."
-    }
-
-    precondition {
-      condition     = local.size[each.key] != null || try(each.value.size, null) == null
-      error_message = "${each.key}: write the size as 512MiB or 5GiB."
-    }
-    precondition {
-      condition     = local.keep[each.key] != null || try(each.value.keep, null) == null
-      error_message = "${each.key}: write how long to keep messages as 12h or 3d."
+      condition     = jsondecode(each.value).errors == ""
+      error_message = "${each.key}: ${jsondecode(each.value).errors}"
     }
   }
 }
