@@ -220,17 +220,17 @@ func TestWrites_ThatAreNotKeptAreErrors(t *testing.T) {
 	}{
 		{func() error {
 			return client.Change(ctx, "t", set("retention.ms", "2"))
-		}, `topic "t": retention.ms is "1" and was written as "2"`},
+		}, `topic "t": retention.ms is "1", but should be "2"`},
 		{func() error {
 			return client.Change(ctx, "t", topicconfig.Change{Remove: []string{"retention.ms"}})
-		}, `topic "t": retention.ms is "1" and was written as not set`},
+		}, `topic "t": retention.ms is "1", but should be not set`},
 		{func() error {
 			topic, err := client.Create(ctx, asked("new"))
 			if topic.ID == "" {
 				t.Error("the new topic did not come back with the error")
 			}
 			return err
-		}, `topic "new": retention.ms is "604800000" and was written as "60000"`},
+		}, `topic "new": retention.ms is "604800000", but should be "60000"`},
 	} {
 		var lost *kafka.NotKeptError
 		if err := c.write(); !errors.As(err, &lost) || err.Error() != c.want {

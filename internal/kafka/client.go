@@ -114,7 +114,7 @@ func New(config Config) (*Client, error) {
 	if config.SASL != nil {
 		mechanism, err := config.login()
 		if err != nil {
-			return nil, fmt.Errorf("configuring the login: %w", err)
+			return nil, fmt.Errorf("configuring SASL: %w", err)
 		}
 		options = append(options, kgo.SASL(mechanism))
 	}

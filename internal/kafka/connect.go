@@ -65,13 +65,13 @@ var problems = []Problem{
 		matches:  is(errProxyHandshake),
 	},
 	{
-		Title:   "Could not get a login token",
+		Title:   "Cannot obtain authentication credentials",
 		Setting: "sasl",
-		Cure:    "Check the source of the token. The cluster was not contacted yet.",
+		Cure:    "Check the token or credentials source. The failure occurred before authenticating with Kafka.",
 		matches: func(err error) bool { var token *TokenError; return errors.As(err, &token) },
 	},
 	{
-		Title:   "Kafka listener does not support this login mechanism",
+		Title:   "Unsupported SASL mechanism",
 		Setting: "sasl.mechanism",
 		Cure:    "Set sasl.mechanism to one that the listener supports.",
 		matches: is(kerr.UnsupportedSaslMechanism),
@@ -83,32 +83,32 @@ var problems = []Problem{
 		matches: is(kerr.IllegalSaslState),
 	},
 	{
-		Title:   "Kafka login failed",
+		Title:   "Kafka authentication failed",
 		Setting: "sasl",
-		Cure:    "Check the user name and the secret, and that they belong to this cluster and this mechanism.",
+		Cure:    "Check that the credentials are valid for this cluster and this SASL mechanism.",
 		matches: func(err error) bool {
 			return is(kerr.SaslAuthenticationFailed)(err) || mentions("OAUTHBEARER authentication failed")(err)
 		},
 	},
 	{
-		Title:   "Broker certificate is for another name",
+		Title:   "Broker certificate does not match the host name",
 		Setting: "tls.server_name",
-		Cure:    "Set tls.server_name to a name that the certificate is for, or use such a name in bootstrap_servers.",
+		Cure:    "Set tls.server_name to a name in the certificate, or use that name in bootstrap_servers.",
 		matches: func(err error) bool { var name x509.HostnameError; return errors.As(err, &name) },
 	},
 	{
 		Title:   "Broker certificate is signed by an unknown authority",
 		Setting: "tls.ca_pem",
-		Cure:    "Set tls.ca_pem to the certificate of the authority that signed the brokers' certificates.",
+		Cure:    "Set tls.ca_pem to the CA certificate that signed the broker certificates.",
 		matches: func(err error) bool { var authority x509.UnknownAuthorityError; return errors.As(err, &authority) },
 	},
 	{
-		Title:   "Broker certificate cannot be accepted",
+		Title:   "Broker certificate is invalid",
 		Cure:    "Renew or correct the certificate on the broker, and check the clock of this machine.",
 		matches: func(err error) bool { var failed *tls.CertificateVerificationError; return errors.As(err, &failed) },
 	},
 	{
-		Title:   "Kafka listener refuses the client certificate",
+		Title:   "Kafka listener rejected the client certificate",
 		Setting: "tls.certificate_pem",
 		Cure:    "Set tls.certificate_pem and tls.private_key_pem to a valid certificate that the brokers trust.",
 		matches: func(err error) bool { return isAlert(err) && mentions("certificate")(err) },
@@ -128,14 +128,14 @@ var problems = []Problem{
 		matches:  mentions("tls alert record"),
 	},
 	{
-		Title:    "Kafka listener requires a login",
+		Title:    "Kafka listener requires authentication",
 		Setting:  "sasl",
 		Cure:     "Set sasl, or use the port of a listener without SASL.",
 		patience: 5,
 		matches:  mentions("is SASL missing?"),
 	},
 	{
-		Title:   "Kafka server name cannot be resolved",
+		Title:   "Kafka host name cannot be resolved",
 		Setting: "bootstrap_servers",
 		Cure: "Correct the name, or run Terraform where it can be resolved: names of private clusters are often " +
 			"known only inside their network.",
@@ -143,14 +143,14 @@ var problems = []Problem{
 		matches:  func(err error) bool { var name *net.DNSError; return errors.As(err, &name) },
 	},
 	{
-		Title:    "Kafka server refuses connections",
+		Title:    "Connection to Kafka was refused",
 		Setting:  "bootstrap_servers",
 		Cure:     "Correct the port, or start the broker.",
 		patience: 25, // a broker may be starting
 		matches:  is(syscall.ECONNREFUSED, wsaConnectionRefused),
 	},
 	{
-		Title:    "Kafka server does not answer",
+		Title:    "Connection to Kafka timed out",
 		Setting:  "bootstrap_servers",
 		Cure:     "Check the address, and that firewalls and security groups let this machine connect.",
 		patience: 90,
@@ -162,10 +162,10 @@ var problems = []Problem{
 		},
 	},
 	{
-		Title:   "Kafka server closes the connection",
+		Title:   "Kafka closed the connection",
 		Setting: "tls.enabled",
 		Cure: "If the listener has no TLS, as on a new self-managed Kafka, set tls.enabled = false. Otherwise " +
-			"check what listens on this port.",
+			"check that this port belongs to a Kafka listener.",
 		patience: 5,
 		matches:  func(error) bool { return true },
 	},
@@ -217,7 +217,7 @@ func (c *Client) connectError(server string, err error) *ConnectError {
 	detail := redact(err.Error(), c.config.secrets())
 	e := &ConnectError{Problem: problems[at], Server: server, Detail: detail, Cause: err}
 	if at == len(problems)-1 && c.tls == nil { // TLS is already disabled
-		e.Setting, e.Cure = "bootstrap_servers", "Check what listens on this port."
+		e.Setting, e.Cure = "bootstrap_servers", "Check that this port belongs to a Kafka listener."
 	}
 	if e.Setting == "tls.certificate_pem" && c.tls != nil && len(c.tls.Certificates) > 0 {
 		if own := c.tls.Certificates[0].Leaf; time.Now().After(own.NotAfter) {
@@ -226,7 +226,7 @@ func (c *Client) connectError(server string, err error) *ConnectError {
 	}
 
 	if e.Setting == "bootstrap_servers" && !slices.Contains(c.config.Servers, server) {
-		e.Setting, e.Cure = "", "The cluster gave this address for a broker (advertised.listeners). "+
+		e.Setting, e.Cure = "", "A broker advertises this address (advertised.listeners). "+
 			"Run Terraform where it can be reached, or change the address that the broker advertises."
 	}
 

@@ -31,19 +31,19 @@ func TestConnectError_NamesTheProblem(t *testing.T) {
 	wrongPassword := fmt.Errorf("%w: hunter2 is wrong", kerr.SaslAuthenticationFailed)
 	titles := map[string]bool{}
 	for want, err := range map[string]error{
-		"Could not get a login token":                          &TokenError{From: "AWS", Reason: "no region"},
-		"Kafka listener does not support this login mechanism": kerr.UnsupportedSaslMechanism,
+		"Cannot obtain authentication credentials":             &TokenError{From: "AWS", Reason: "no region"},
+		"Unsupported SASL mechanism":                           kerr.UnsupportedSaslMechanism,
 		"Kafka listener does not use SASL":                     kerr.IllegalSaslState,
-		"Kafka login failed":                                   wrongPassword,
-		"Broker certificate is for another name":               certificate(otherName),
+		"Kafka authentication failed":                          wrongPassword,
+		"Broker certificate does not match the host name":      certificate(otherName),
 		"Broker certificate is signed by an unknown authority": certificate(x509.UnknownAuthorityError{}),
-		"Broker certificate cannot be accepted":                certificate(expired),
-		"Kafka listener refuses the client certificate":        alert("bad certificate"),
+		"Broker certificate is invalid":                        certificate(expired),
+		"Kafka listener rejected the client certificate":       alert("bad certificate"),
 		"TLS handshake failed":                                 alert("protocol version not supported"),
-		"Kafka server name cannot be resolved":                 &net.DNSError{Err: "no such host", Name: "b1"},
-		"Kafka server refuses connections":                     &net.OpError{Op: "dial", Err: syscall.ECONNREFUSED},
-		"Kafka server does not answer":                         context.DeadlineExceeded,
-		"Kafka server closes the connection":                   io.EOF,
+		"Kafka host name cannot be resolved":                   &net.DNSError{Err: "no such host", Name: "b1"},
+		"Connection to Kafka was refused":                      &net.OpError{Op: "dial", Err: syscall.ECONNREFUSED},
+		"Connection to Kafka timed out":                        context.DeadlineExceeded,
+		"Kafka closed the connection":                          io.EOF,
 	} {
 		failed := client.connectError("b1:9092", fmt.Errorf("unable to dial: %w", err))
 		if failed.Title != want || titles[want] || failed.Cure == "" || strings.Contains(failed.Error(), "hunter2") ||

@@ -32,7 +32,7 @@ type Error struct {
 }
 
 func (e *Error) Error() string {
-	text := fmt.Sprintf("%s answered %s to %s: %s", e.Broker, e.Code, e.Request, e.Message)
+	text := fmt.Sprintf("%s returned %s for %s: %s", e.Broker, e.Code, e.Request, e.Message)
 	if e.Topic != "" {
 		text = fmt.Sprintf("topic %q: %s", e.Topic, text)
 	}
@@ -72,9 +72,9 @@ type UnreachableError struct {
 
 func (e *UnreachableError) Error() string {
 	if e.Broker != "" {
-		return fmt.Sprintf("no answer to %s from %s: %v", e.Request, e.Broker, e.Cause)
+		return fmt.Sprintf("no response to %s from %s: %v", e.Request, e.Broker, e.Cause)
 	}
-	return fmt.Sprintf("no answer to %s from %s: %v", e.Request, strings.Join(e.Servers, ", "), e.Cause)
+	return fmt.Sprintf("no response to %s from %s: %v", e.Request, strings.Join(e.Servers, ", "), e.Cause)
 }
 
 func (e *UnreachableError) Unwrap() error {
@@ -87,7 +87,7 @@ type UnsupportedError struct {
 }
 
 func (e *UnsupportedError) Error() string {
-	return fmt.Sprintf("the cluster does not know the request %s", e.Request)
+	return fmt.Sprintf("the cluster does not support %s requests", e.Request)
 }
 
 // isUnsupported matches the client library's unexported errors for requests that the broker does not support (franz-go
@@ -115,7 +115,7 @@ func (e *NotKeptError) Error() string {
 		return fmt.Sprintf("%q", *value)
 	}
 
-	return fmt.Sprintf("topic %q: %s is %s and was written as %s", e.Topic, e.Key, text(e.Actual), text(e.Wanted))
+	return fmt.Sprintf("topic %q: %s is %s, but should be %s", e.Topic, e.Key, text(e.Actual), text(e.Wanted))
 }
 
 // UnverifiedError means that a write was acknowledged but could not be read back.
@@ -125,7 +125,7 @@ type UnverifiedError struct {
 }
 
 func (e *UnverifiedError) Error() string {
-	return fmt.Sprintf("topic %q was changed and could not be read back: %v", e.Topic, e.Cause)
+	return fmt.Sprintf("topic %q was changed, but could not be read back: %v", e.Topic, e.Cause)
 }
 
 func (e *UnverifiedError) Unwrap() error {
@@ -140,7 +140,7 @@ type NotVisibleError struct {
 }
 
 func (e *NotVisibleError) Error() string {
-	return fmt.Sprintf("topic %q was created and cannot be read yet: %v", e.Topic, e.Cause)
+	return fmt.Sprintf("topic %q was created, but cannot be read yet: %v", e.Topic, e.Cause)
 }
 
 func (e *NotVisibleError) Unwrap() error {

@@ -56,7 +56,7 @@ func (l *eventLog) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, e2e kgo.Broke
 	if slices.Contains([]kmsg.Key{kmsg.ApiVersions, kmsg.SASLHandshake, kmsg.SASLAuthenticate}, kmsg.Key(key)) {
 		return // logged as part of the connection
 	}
-	l.event("Kafka answered", "Kafka did not answer", e2e.Err(),
+	l.event("Kafka responded", "Kafka did not respond", e2e.Err(),
 		"request", kmsg.NameForKey(key), "broker", brokerName(meta), "took", e2e.DurationE2E(), "bytes", e2e.BytesRead)
 }
 
@@ -67,7 +67,7 @@ func (l *eventLog) OnBrokerConnect(meta kgo.BrokerMetadata, took time.Duration, 
 
 // OnBrokerThrottle is called by the client library after a throttled response.
 func (l *eventLog) OnBrokerThrottle(meta kgo.BrokerMetadata, interval time.Duration, _ bool) {
-	l.write(context.Background(), slog.LevelWarn, "Kafka throttles this client",
+	l.write(context.Background(), slog.LevelWarn, "Kafka is throttling this client",
 		"broker", brokerName(meta), "for", interval)
 }
 

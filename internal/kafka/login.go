@@ -116,7 +116,7 @@ func (c Config) login() (sasl.Mechanism, error) {
 		return &awsLogin{settings: c.SASL.AWS, timeout: c.stepTimeout()}, nil
 	}
 
-	return nil, fmt.Errorf("%q is no login mechanism", c.SASL.Mechanism)
+	return nil, fmt.Errorf("unknown SASL mechanism %q", c.SASL.Mechanism)
 }
 
 // TokenError means that credentials could not be obtained, so authentication was not attempted.
@@ -220,7 +220,7 @@ func (s *tokenSource) failed(err error) error {
 	switch {
 	case errors.As(err, &answer) && answer.Response != nil:
 		said := strings.Join([]string{answer.Response.Status, answer.ErrorCode, answer.ErrorDescription}, " ")
-		failure.Reason = "it answered " + strings.TrimSpace(said)
+		failure.Reason = "it returned " + strings.TrimSpace(said)
 	case errors.As(err, &sent):
 		failure.Reason = sent.Err.Error() // omits the URL, which may contain a secret
 	}

@@ -177,8 +177,8 @@ func awsFailed(err error) error {
 	// Every layer of the SDK adds this phrase.
 	reason := strings.ReplaceAll(err.Error(), "failed to refresh cached credentials, ", "")
 	if strings.Contains(reason, "no EC2 IMDS role found") { // the instance role is the last source in the chain
-		reason = "there are no credentials: set access_key, profile, role_arn or web_identity_token_file " +
-			"in sasl.aws, or AWS's own variables or shared files (" + reason + ")"
+		reason = "no credentials found: set access_key, profile, role_arn or web_identity_token_file " +
+			"in sasl.aws, or use the AWS environment variables or shared files (" + reason + ")"
 	}
 
 	return &TokenError{From: "AWS", Reason: reason}
@@ -221,7 +221,7 @@ type awsSession struct{}
 // Challenge accepts any non-empty response.
 func (awsSession) Challenge(answer []byte) (bool, []byte, error) {
 	if len(answer) == 0 {
-		return false, nil, errors.New("the broker's answer to the signed login is empty")
+		return false, nil, errors.New("the broker sent an empty IAM authentication response")
 	}
 	return true, nil, nil
 }

@@ -50,9 +50,9 @@ func TestTokenEndpoint_WhatGivesNoTokenIsDescribed(t *testing.T) {
 	for want, answer := range map[string]http.HandlerFunc{
 		"cannot parse json":    answering(200, "text/html", "<html>Sign in</html>"),
 		"missing access_token": answering(200, json, `{"issuer":"x"}`),
-		"it answered 401 Unauthorized invalid_client not (secret)": answering(401, json, refusal),
-		"it answered 503 Service Unavailable":                      answering(503, "text/plain", "later"),
-		"it answered 307 Temporary Redirect": func(w http.ResponseWriter, r *http.Request) {
+		"it returned 401 Unauthorized invalid_client not (secret)": answering(401, json, refusal),
+		"it returned 503 Service Unavailable":                      answering(503, "text/plain", "later"),
+		"it returned 307 Temporary Redirect": func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, other.settings.TokenURL, http.StatusTemporaryRedirect)
 		},
 		"deadline exceeded": func(_ http.ResponseWriter, r *http.Request) {

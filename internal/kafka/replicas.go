@@ -153,7 +153,7 @@ func (c *Client) awaitReplicas(
 
 		for _, partition := range topic.Assignments {
 			if !isRight(len(partition.Replicas)) {
-				return passing(fmt.Errorf("partition %d has the replicas %v, and nothing moves",
+				return passing(fmt.Errorf("partition %d has replicas %v and is not being reassigned",
 					partition.Partition, partition.Replicas))
 			}
 		}
@@ -173,7 +173,7 @@ func (c *Client) awaitMoves(ctx context.Context, name string, factor int64, last
 		}
 
 		if last = moving[name]; len(last) > 0 {
-			return passing(errors.New("replicas are still being moved"))
+			return passing(errors.New("the reassignment is still in progress"))
 		}
 		return nil
 	})
@@ -290,7 +290,7 @@ type BrokersError struct {
 }
 
 func (e *BrokersError) Error() string {
-	return fmt.Sprintf("topic %q: %d replicas need as many brokers, and there are %d", e.Topic, e.Wanted, e.Brokers)
+	return fmt.Sprintf("topic %q: replication factor %d exceeds the %d live brokers", e.Topic, e.Wanted, e.Brokers)
 }
 
 // UnfinishedError means that the client stopped waiting for a reassignment. The cluster continues it.

@@ -32,7 +32,7 @@ func answerTo[Response kmsg.Response](ctx context.Context, c *Client, request km
 
 // anotherKind returns the error for a response that does not match its request.
 func anotherKind(request kmsg.Request) error {
-	return fmt.Errorf("the answer to %s is of another kind", kmsg.NameForKey(request.Key()))
+	return fmt.Errorf("unexpected response to %s", kmsg.NameForKey(request.Key()))
 }
 
 // timeoutMillis is the broker-side timeout of a write. It is shorter than one attempt, so that the broker's error

@@ -278,7 +278,7 @@ func (c *Client) retry(ctx context.Context, try func() error) error {
 			return err
 		}
 
-		c.log.write(ctx, slog.LevelDebug, "Trying again", "pause", pause, "reason", err)
+		c.log.write(ctx, slog.LevelDebug, "Retrying", "pause", pause, "reason", err)
 		select {
 		case <-time.After(pause/2 + rand.N(pause)):
 		case <-ctx.Done():

@@ -85,7 +85,7 @@ func TestClient_GivesUpOnceForTheRun(t *testing.T) {
 
 	for _, err := range []error{first, second} {
 		var failed *kafka.ConnectError
-		if !errors.As(err, &failed) || failed.Title != "Kafka server refuses connections" ||
+		if !errors.As(err, &failed) || failed.Title != "Connection to Kafka was refused" ||
 			!errors.Is(err, syscall.ECONNREFUSED) {
 			t.Errorf("%v", err)
 		}

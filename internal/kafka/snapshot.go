@@ -342,7 +342,7 @@ func (c *Client) describe(ctx context.Context, names []string) (described, error
 
 	for _, name := range names {
 		if out.entries[name] == nil && out.failed[name] == nil {
-			message := "the answer left the topic out"
+			message := "the response omitted the topic"
 			out.failed[name] = newError("DescribeConfigs", name, kerr.UnknownServerError.Code, &message, broker)
 		}
 	}

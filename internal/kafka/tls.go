@@ -109,7 +109,7 @@ func ownFirst(chain, key []byte) []byte {
 func (t *TLS) addAuthorities(pool *x509.CertPool) error {
 	text, err := readPEM("ca_pem", t.CA)
 	if err == nil && !pool.AppendCertsFromPEM(text) {
-		err = &FieldError{"ca_pem", "holds no certificate in PEM form (-----BEGIN CERTIFICATE-----)"}
+		err = &FieldError{"ca_pem", "contains no PEM certificate (-----BEGIN CERTIFICATE-----)"}
 	}
 	return err
 }
@@ -134,7 +134,7 @@ func readPEM(field, text string) ([]byte, error) {
 	content, err := os.ReadFile(strings.TrimSpace(text))
 	var failed *os.PathError
 	if errors.As(err, &failed) {
-		const reason = "holds no PEM content (-----BEGIN …), and as the path of a file it cannot be read: "
+		const reason = "is neither PEM content (-----BEGIN …) nor a readable file: "
 		return nil, &FieldError{field, reason + failed.Err.Error()}
 	}
 
@@ -153,7 +153,7 @@ func decryptKey(text []byte, passphrase Secret) ([]byte, error) {
 	encrypted := legacy || block.Type == "ENCRYPTED PRIVATE KEY"
 	switch {
 	case !encrypted && passphrase.IsSet():
-		return nil, &FieldError{"private_key_passphrase", "is set, and the key in private_key_pem is not encrypted"}
+		return nil, &FieldError{"private_key_passphrase", "is set, but the key in private_key_pem is not encrypted"}
 	case !encrypted:
 		return text, nil
 	case !passphrase.IsSet():
@@ -176,7 +176,7 @@ func decryptKey(text []byte, passphrase Secret) ([]byte, error) {
 		}
 	}
 	if err != nil {
-		return nil, &FieldError{"private_key_passphrase", "does not open the key in private_key_pem"}
+		return nil, &FieldError{"private_key_passphrase", "does not decrypt the key in private_key_pem"}
 	}
 
 	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der}), nil

@@ -92,7 +92,7 @@ func TestTLS_ReadsEveryFormOfAKey(t *testing.T) {
 		if one.encrypted {
 			refused(t, name, settings, "private_key_passphrase is missing")
 			settings.Passphrase = NewSecret("correct horse")
-			refused(t, name, settings, "does not open the key")
+			refused(t, name, settings, "does not decrypt the key")
 			settings.Passphrase = NewSecret(passphrase)
 		}
 
@@ -140,9 +140,9 @@ func TestTLS_ReadsContentAndFiles(t *testing.T) {
 
 	sesame := NewSecret("sesame")
 	for want, settings := range map[string]TLS{
-		"cannot be read: no such file":        {CA: "/nonexistent/ca.pem"},
-		"ca_pem holds no certificate":         {CA: key},
-		"private_key_pem holds no PEM":        {Certificate: root, Key: NewSecret(strings.Repeat("MIGHAgEA", 23))},
+		"readable file: no such file":         {CA: "/nonexistent/ca.pem"},
+		"ca_pem contains no PEM certificate":  {CA: key},
+		"private_key_pem is neither PEM":      {Certificate: root, Key: NewSecret(strings.Repeat("MIGHAgEA", 23))},
 		"found a certificate rather than a k": {Certificate: root, Key: NewSecret(root)},
 		"private_key_pem is not encrypted":    {Certificate: root, Key: NewSecret(key), Passphrase: sesame},
 	} {

@@ -121,7 +121,7 @@ func NewFake(options FakeOptions) (*Fake, error) {
 	if options.Version != "" {
 		requests := kversion.FromString("v" + options.Version)
 		if requests == nil {
-			return nil, fmt.Errorf("%q is no version of Kafka", options.Version)
+			return nil, fmt.Errorf("%q is not a Kafka version", options.Version)
 		}
 
 		opts = append(opts, kfake.MaxVersions(requests))
@@ -194,7 +194,7 @@ func aclsOf(rights []Right) ([]kfake.ACL, error) {
 	for _, right := range rights {
 		operation, err := kmsg.ParseACLOperation(right.Operation)
 		if err != nil {
-			return nil, fmt.Errorf("%q is no operation: %w", right.Operation, err)
+			return nil, fmt.Errorf("%q is not an ACL operation: %w", right.Operation, err)
 		}
 
 		acl := kfake.ACL{

@@ -207,7 +207,7 @@ func (p *realProcess) await(pattern string, n int) (group string, err error) {
 
 		select {
 		case <-p.done:
-			return false, errors.New("the broker has ended")
+			return false, errors.New("the broker has exited")
 		default:
 			return false, err
 		}

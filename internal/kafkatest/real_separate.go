@@ -149,6 +149,6 @@ func (s *Separate) AwaitWhole(ctx context.Context, tb testing.TB) {
 		}
 		return true, nil
 	}); err != nil {
-		tb.Fatalf("kafkatest: the cluster is not whole: %v", err)
+		tb.Fatalf("kafkatest: the cluster has not recovered: %v", err)
 	}
 }

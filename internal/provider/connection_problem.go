@@ -28,7 +28,7 @@ func connectionProblem(err error, settings providerconfig.Settings) problem.Prob
 			"Set bootstrap_servers in the provider block%s.", providerconfig.EnvironmentHint("bootstrap_servers"))
 	case errors.As(err, &unsupported):
 		return problem.Errorf("", "Kafka cluster is too old",
-			"Upgrade the brokers to Kafka 2.4 or later: %s do not know the request %s.",
+			"Upgrade the brokers to Kafka 2.4 or later: the cluster at %s does not support %s requests.",
 			strings.Join(settings.Kafka.Servers, ", "), unsupported.Request)
 	case errors.As(err, &answer):
 		return problem.Problem{
@@ -39,7 +39,7 @@ func connectionProblem(err error, settings providerconfig.Settings) problem.Prob
 		text := failed.Cure
 		if failed.Setting != "" {
 			text += fmt.Sprintf(
-				"\nIn the provider block: %s%s.",
+				"\nProvider argument: %s%s.",
 				failed.Setting,
 				providerconfig.EnvironmentHint(failed.Setting),
 			)
@@ -63,7 +63,7 @@ func security(config kafka.Config) string {
 	}
 
 	if login := config.SASL; login != nil {
-		text += ", with the login " + login.Mechanism.OnTheWire()
+		text += ", with SASL " + login.Mechanism.OnTheWire()
 		if login.Username != "" {
 			text += fmt.Sprintf(" as %q", login.Username)
 		}

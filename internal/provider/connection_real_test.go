@@ -189,20 +189,20 @@ func TestRealConnection_OneErrorNamesTheSetting(t *testing.T) {
 	const unknownAuthority = "Broker certificate is signed by an unknown authority"
 	for _, test := range []struct{ listener, blocks, title, setting string }{
 		{kafkatest.ListenerTLS, noTLS, "Kafka listener requires TLS", "tls.enabled"},
-		{"", "", "Kafka server closes the connection", "tls.enabled"},
+		{"", "", "Kafka closed the connection", "tls.enabled"},
 		{kafkatest.ListenerTLS, "", unknownAuthority, "tls.ca_pem"},
 		{kafkatest.ListenerTLS, `tls { ca_pem = "stranger.pem" }`, unknownAuthority, "tls.ca_pem"},
 		{
 			kafkatest.ListenerTLS, "tls {\n ca_pem = \"ca.pem\"\n server_name = \"b.invalid\"\n}",
-			"Broker certificate is for another name", "tls.server_name",
+			"Broker certificate does not match the host name", "tls.server_name",
 		},
-		{kafkatest.ListenerExpired, trusted, "Broker certificate cannot be accepted", ""},
-		{kafkatest.ListenerMutual, trusted, "Kafka listener refuses the client certificate", "tls.certificate_pem"},
+		{kafkatest.ListenerExpired, trusted, "Broker certificate is invalid", ""},
+		{kafkatest.ListenerMutual, trusted, "Kafka listener rejected the client certificate", "tls.certificate_pem"},
 		{
 			kafkatest.ListenerMutual, clientTLS(`"expired.pem"`, `"expired.key"`),
-			"Kafka listener refuses the client certificate", "tls.certificate_pem",
+			"Kafka listener rejected the client certificate", "tls.certificate_pem",
 		},
-		{kafkatest.ListenerSASL, noTLS, "Kafka listener requires a login", "sasl"},
+		{kafkatest.ListenerSASL, noTLS, "Kafka listener requires authentication", "sasl"},
 		{
 			kafkatest.ListenerTLS, trusted + login("plain", "root", wrongSecret), "Kafka listener does not use SASL",
 			"sasl",
@@ -210,25 +210,25 @@ func TestRealConnection_OneErrorNamesTheSetting(t *testing.T) {
 		{
 			kafkatest.ListenerSASL, noTLS + "sasl {\n mechanism = \"aws-iam\"\n aws {\n region = \"eu-west-1\"\n " +
 				"access_key = \"AK\"\n secret_key = \"" + wrongSecret + "\"\n}\n}",
-			"Kafka listener does not support this login mechanism", "sasl.mechanism",
+			"Unsupported SASL mechanism", "sasl.mechanism",
 		},
-		{kafkatest.ListenerSASL, noTLS + login("plain", "root", wrongSecret), "Kafka login failed", "sasl"},
+		{kafkatest.ListenerSASL, noTLS + login("plain", "root", wrongSecret), "Kafka authentication failed", "sasl"},
 		{
 			kafkatest.ListenerSASLTLS, trusted + login("scram-sha-512", "root", wrongSecret),
-			"Kafka login failed", "sasl",
+			"Kafka authentication failed", "sasl",
 		},
-		{kafkatest.ListenerSASL, noTLS + oauth(`token = "`+wrongSecret+`"`), "Kafka login failed", "sasl"},
+		{kafkatest.ListenerSASL, noTLS + oauth(`token = "`+wrongSecret+`"`), "Kafka authentication failed", "sasl"},
 		{kafkatest.ListenerSASL, noTLS + oauth(
 			fmt.Sprintf("token_url = %q", tokens.URL), `client_id = "root"`,
 			fmt.Sprintf("client_secret = %q", wrongSecret),
-		), "Could not get a login token", "sasl"},
+		), "Cannot obtain authentication credentials", "sasl"},
 	} {
 		t.Run(test.title, func(t *testing.T) {
 			t.Parallel()
 			w := tftest.WithProvider(t, c.provider(test.listener, test.blocks))
 			w.WriteFiles(c.files)
 			if test.setting != "" {
-				test.setting = "In the provider block: " + test.setting
+				test.setting = "Provider argument: " + test.setting
 			}
 			w.ExpectError(topic("a", 1, "")+topic("b", 1, ""), test.title, test.setting).Omits(t, secrets...)
 		})

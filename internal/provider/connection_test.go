@@ -68,12 +68,12 @@ func TestConnection_OneErrorNamesTheCause(t *testing.T) {
 	w := tftest.NewWorkspace(t, plainKafka(fake)+topics)
 	w.Apply(tftest.Success)
 	w.Env["TF_CLI_ARGS_plan"] = "-parallelism=1" // five timeouts would come one after the other
-	const setting = "In the provider block: bootstrap_servers"
+	const setting = "Provider argument: bootstrap_servers"
 	for _, test := range []struct{ server, title, cure string }{
-		{"b.invalid:9092", "Kafka server name cannot be resolved", setting},
-		{closedPort(t), "Kafka server refuses connections", setting},
-		{kafkatest.Serve(t, ignore), "Kafka server does not answer", setting},
-		{advertisesElsewhere(t, fake.Bootstrap()), "Kafka server name cannot be resolved", "advertised.listeners"},
+		{"b.invalid:9092", "Kafka host name cannot be resolved", setting},
+		{closedPort(t), "Connection to Kafka was refused", setting},
+		{kafkatest.Serve(t, ignore), "Connection to Kafka timed out", setting},
+		{advertisesElsewhere(t, fake.Bootstrap()), "Kafka host name cannot be resolved", "advertised.listeners"},
 	} {
 		start := time.Now()
 		w.ExpectError(providerBlock(test.server, `request_timeout = "3s"`)+topics, test.title, test.cure)
@@ -161,7 +161,7 @@ func runLoginExample(t *testing.T, text string) {
 		t.Fatal(err)
 	}
 
-	title := "Kafka server refuses connections"
+	title := "Connection to Kafka was refused"
 	if strings.Contains(text, "proxy_url") {
 		text = strings.ReplaceAll(text, "localhost:1080", kafkatest.StartProxy(t, kafkatest.ProxyOptions{}))
 		title = "SOCKS5 proxy did not connect to the broker"

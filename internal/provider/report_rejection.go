@@ -25,20 +25,20 @@ func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Cha
 		unfinished *kafka.UnfinishedError
 		created    *kafka.NotVisibleError
 	)
-	found := problem.Problem{Title: "Kafka refused to " + verb + " the topic", Detail: sentence(err)}
+	found := problem.Problem{Title: "Kafka rejected the request to " + verb + " the topic", Detail: sentence(err)}
 	switch {
 	case errors.As(err, &created):
-		found.Title = "Topic was created and not read yet"
-		found.Detail = strings.TrimSpace(fmt.Sprintf("%q exists and is in the state. Plan again to see what it "+
-			"has.\n%s", topic, r.session.settings.MissingPermission(err)))
+		found.Title = "Topic was created but cannot be read yet"
+		found.Detail = strings.TrimSpace(fmt.Sprintf("%q exists and is in the state. Plan again to "+
+			"refresh it.\n%s", topic, r.session.settings.MissingPermission(err)))
 	case errors.As(err, &moving):
 		found.At, found.Title = "replication_factor", "Topic is already being reassigned"
-		found.Detail += "\nWait until that has finished, then apply again."
+		found.Detail += "\nWait for that reassignment to finish, then apply again."
 	case errors.As(err, &unfinished):
 		found.At, found.Title = "replication_factor", "Replicas are still being moved"
-		found.Detail += "\nThe cluster continues. Apply again to wait for the rest, with a longer timeouts.update " +
-			"if there is much to copy.\nIf nothing is copied, the brokers' logs say why: a segment.bytes below the " +
-			"largest message, for example."
+		found.Detail += "\nThe reassignment continues. Apply again to wait for it, and raise timeouts.update " +
+			"for large topics.\nIf it makes no progress, check the broker logs. One cause is a segment.bytes below " +
+			"the largest message."
 	case errors.Is(err, kafka.ErrDeletionPending):
 		found = problem.Errorf("name", "Topic is still being deleted",
 			"%q cannot be created until Kafka has deleted the previous topic of that name. With ZooKeeper, a "+
@@ -48,28 +48,28 @@ func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Cha
 		found = topicExists(topic, "  this apply replaces it: remove create_before_destroy, here or in a resource "+
 			"that refers to it.\n")
 	case errors.As(err, &lost):
-		found.At, found.Title = lost.Key, "The cluster did not keep what was written"
-		found.Detail = fmt.Sprintf("%v.\nThe service overrides this setting: remove it, or set it to the value that "+
-			"the cluster has.", lost)
+		found.At, found.Title = lost.Key, "Cluster did not store the requested value"
+		found.Detail = fmt.Sprintf("%v.\nThe service ignores or overrides this setting. Remove it, or use the "+
+			"cluster's value.", lost)
 	case kafka.IsThrottled(err):
-		found.Title = "Kafka's quota for changes is used up"
+		found.Title = "Controller mutation quota exceeded"
 		found.Detail = fmt.Sprintf("%q was not sent in time, because controller_mutation_rate limits how fast "+
 			"topics may change. Apply again to continue.\nTo wait longer, raise timeouts or lower -parallelism.", topic)
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &silent), kafka.IsUndecided(err):
 		found.Title = "Kafka did not " + verb + " the topic in time"
-		found.Detail = fmt.Sprintf("%q: %s\nIt may still do so. Plan again to see what the cluster has.",
+		found.Detail = fmt.Sprintf("%q: %s\nThe request may still complete. Plan again to see the current state.",
 			topic, sentence(err))
 	case !errors.As(err, &answer): // not a broker response, so the default text applies
 	case kafka.IsAuthorization(err):
 		found.Title = "Not authorized to " + verb + " the topic"
 		found.Detail = fmt.Sprintf("%q: %s\n%s", topic, quote(answer), r.session.settings.MissingPermission(err))
 	case kafka.IsPolicyViolation(err):
-		found.At, found.Title = about(answer, sent), "The cluster's policy refuses this topic"
+		found.At, found.Title = about(answer, sent), "Topic violates a cluster policy"
 		found.Detail = fmt.Sprintf("%q: %s", topic, quote(answer))
 	default:
 		found.At, found.Detail = about(answer, sent), fmt.Sprintf("%q: %s", topic, quote(answer))
 		if answer.Code == "INVALID_REPLICA_ASSIGNMENT" { // KIP-1066, from Kafka 4.3 on
-			found.Detail += "\nA broker may be cordoned: apply again when it takes replicas."
+			found.Detail += "\nA broker may be cordoned. Apply again when it accepts new replicas."
 		}
 	}
 
