@@ -90,7 +90,7 @@ func (c *Client) brokerSettings(
 			within, cancel = c.within(ctx, c.config.RequestTimeout/3)
 		}
 
-		values, err = c.settingsOf(within, broker, names)
+		values, err = c.describeBroker(within, broker, names)
 		cancel()
 		var unreachable *UnreachableError
 		if !errors.As(err, &unreachable) || ctx.Err() != nil {
@@ -101,7 +101,7 @@ func (c *Client) brokerSettings(
 	return values, err
 }
 
-func (c *Client) settingsOf(ctx context.Context, of Broker, names []string) (map[string]string, error) {
+func (c *Client) describeBroker(ctx context.Context, of Broker, names []string) (map[string]string, error) {
 	request := kmsg.NewPtrDescribeConfigsRequest()
 	resource := kmsg.NewDescribeConfigsRequestResource()
 	resource.ResourceType = kmsg.ConfigResourceTypeBroker
@@ -146,14 +146,14 @@ func (c *Client) readVersion(ctx context.Context, declared map[string]topicconfi
 		}
 	}
 
-	version, zooKeeper := versionFromAnswer(response, floor)
+	version, zooKeeper := versionFromAPIs(response, floor)
 	return Capabilities{Version: version, ZooKeeper: zooKeeper}, nil
 }
 
-// versionFromAnswer identifies a broker that reports no metadata.version, as with ZooKeeper or before 3.3, by the
+// versionFromAPIs identifies a broker that reports no metadata.version, as with ZooKeeper or before 3.3, by the
 // requests that it supports. If those match no release, as on many hosted services, or an implausibly old one, the
 // result is floor: the oldest release that has all of the cluster's topic settings.
-func versionFromAnswer(
+func versionFromAPIs(
 	response *kmsg.ApiVersionsResponse, floor topicconfig.Version,
 ) (version topicconfig.Version, zooKeeper bool) {
 	supported := kversion.FromApiVersionsResponse(response)

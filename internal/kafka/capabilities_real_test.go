@@ -18,7 +18,7 @@ import (
 )
 
 // The expected intervals are those of the tiered test cluster.
-func TestRealCapabilities_TellVersionAndTier(t *testing.T) {
+func TestRealCapabilities_ReportVersionAndTieredStorage(t *testing.T) {
 	for _, release := range kafkatest.RealVersions() {
 		t.Run(release, func(t *testing.T) {
 			version, _ := topicconfig.ParseVersion(release)

@@ -26,7 +26,7 @@ var tieredBroker = map[string]string{
 	"log.retention.check.interval.ms":     "300000",
 }
 
-func TestCapabilities_AreAskedOnceForAllCallers(t *testing.T) {
+func TestCapabilities_AreReadOnce(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Shown: tieredBroker})
 	client := opened(t, fake, 10*time.Second)
 	want := kafka.Capabilities{
@@ -51,7 +51,7 @@ func TestCapabilities_AreAskedOnceForAllCallers(t *testing.T) {
 }
 
 // Planning must not require permission to read broker settings.
-func TestCapabilities_WhatIsNotToldIsUnknown(t *testing.T) {
+func TestCapabilities_UnreportedValuesAreUnknown(t *testing.T) {
 	noCluster := kafkatest.RightsOn("*", "DESCRIBE", "DESCRIBE_CONFIGS")
 	for want, options := range map[topicconfig.Support]kafkatest.FakeOptions{
 		topicconfig.SupportOff:     {Shown: map[string]string{"remote.log.storage.system.enable": "false"}},

@@ -13,7 +13,7 @@ import (
 )
 
 // The levels are from MetadataVersion.java of Apache Kafka 4.4. Future levels map to the latest known release.
-func TestVersionFromLevel_EveryLevelBelongsToItsRelease(t *testing.T) {
+func TestVersionFromLevel_MapsLevelsToReleases(t *testing.T) {
 	releases := map[string][]int16{
 		"unknown": {0, 1, 3},
 		"3.3":     {4, 7}, "3.4": {8}, "3.5": {9, 11}, "3.6": {12, 14}, "3.7": {15, 19}, "3.8": {20}, "3.9": {21},
@@ -30,7 +30,7 @@ func TestVersionFromLevel_EveryLevelBelongsToItsRelease(t *testing.T) {
 }
 
 // A broker that supports the requests of 3.9 and reports no metadata.version runs with ZooKeeper.
-func TestVersionFromAnswer_KnowsZooKeeper(t *testing.T) {
+func TestVersionFromAPIs_IdentifiesZooKeeperBrokers(t *testing.T) {
 	for _, want := range []string{"2.4", "2.7", "3.3", "3.4", "3.6", "3.8", "3.9"} {
 		versions := kversion.FromString("v" + want)
 		answer := kmsg.NewPtrApiVersionsResponse()
@@ -38,7 +38,7 @@ func TestVersionFromAnswer_KnowsZooKeeper(t *testing.T) {
 			answer.ApiKeys = append(answer.ApiKeys, kmsg.ApiVersionsResponseApiKey{ApiKey: key, MaxVersion: version})
 		})
 
-		version, zooKeeper := versionFromAnswer(answer, topicconfig.Version{})
+		version, zooKeeper := versionFromAPIs(answer, topicconfig.Version{})
 		if version.String() != want || zooKeeper != (want == "3.9") {
 			t.Errorf("got %s, %t; want %s", version, zooKeeper, want)
 		}

@@ -48,29 +48,29 @@ func (c *Client) write(ctx context.Context, factor int64, send func(context.Cont
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		if !c.throttles.pass(ctx) {
+		if !c.throttles.wait(ctx) {
 			return passing(kerr.ThrottlingQuotaExceeded)
 		}
 
 		err := send(context.WithoutCancel(ctx))
-		var answer *Error
+		var response *Error
 		switch {
-		case !errors.As(err, &answer):
+		case !errors.As(err, &response):
 			return err
 		case IsThrottled(err):
 			deadline = time.Now().Add(c.config.RequestTimeout)
 			return passing(err)
 		case time.Now().After(deadline):
 			return err
-		case isRetriable(err) && !IsUnknownTopic(err), c.brokersAreAway(factor, err): // the controller never lags
+		case isRetriable(err) && !IsUnknownTopic(err), c.brokersRestarting(factor, err): // the controller never lags
 			return passing(err)
 		}
 		return err
 	})
 }
 
-// orDefault returns the replication factor, or the cluster's default if it is below 1.
-func (c *Client) orDefault(factor int64) int64 {
+// factorOrDefault returns the replication factor, or the cluster's default if it is below 1.
+func (c *Client) factorOrDefault(factor int64) int64 {
 	if snapshot := c.seen(); factor < 1 && snapshot != nil {
 		return snapshot.Defaults.ReplicationFactor
 	}
@@ -81,11 +81,11 @@ func (c *Client) orDefault(factor int64) int64 {
 // is briefly down for a restart from a cluster that is too small.
 func (c *Client) hadBrokers(factor int64) bool {
 	snapshot := c.seen()
-	return snapshot != nil && int64(len(snapshot.Brokers)) >= c.orDefault(factor)
+	return snapshot != nil && int64(len(snapshot.Brokers)) >= c.factorOrDefault(factor)
 }
 
-// brokersAreAway reports whether a write failed for lack of brokers, although the snapshot has enough.
-func (c *Client) brokersAreAway(factor int64, err error) bool {
+// brokersRestarting reports whether a write failed for lack of brokers, although the snapshot has enough.
+func (c *Client) brokersRestarting(factor int64, err error) bool {
 	return errors.Is(err, kerr.InvalidReplicationFactor) && c.hadBrokers(factor)
 }
 
@@ -98,35 +98,35 @@ func (c *Client) brokersAreAway(factor int64, err error) bool {
 func (c *Client) probe(ctx context.Context, factor int64, ask func(context.Context) error) error {
 	if c.wrote.Load() {
 		return nil
-	} else if c.asking.Err() != nil {
+	} else if c.validation.Err() != nil {
 		return kerr.ThrottlingQuotaExceeded
 	}
 
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
 	defer cancel()
-	defer context.AfterFunc(c.asking, cancel)()
+	defer context.AfterFunc(c.validation, cancel)()
 
-	patience := time.Now().Add(c.config.RequestTimeout / 6)
+	deadline := time.Now().Add(c.config.RequestTimeout / 6)
 	err := c.retry(ctx, func() error {
-		refused := ask(ctx)
-		if IsThrottled(refused) {
-			c.stopAsking()
+		rejected := ask(ctx)
+		if IsThrottled(rejected) {
+			c.stopValidation()
 		}
-		if !c.brokersAreAway(factor, refused) {
-			return refused
+		if !c.brokersRestarting(factor, rejected) {
+			return rejected
 		}
 
 		brokers, err := c.liveBrokers(ctx)
 		switch {
-		case err == nil && int64(len(brokers)) < c.orDefault(factor):
+		case err == nil && int64(len(brokers)) < c.factorOrDefault(factor):
 			return nil
-		case time.Now().After(patience):
-			return refused
+		case time.Now().After(deadline):
+			return rejected
 		}
-		return passing(refused)
+		return passing(rejected)
 	})
 
-	if isCancelled(err) && c.asking.Err() != nil {
+	if isCancelled(err) && c.validation.Err() != nil {
 		return kerr.ThrottlingQuotaExceeded
 	}
 
@@ -222,15 +222,15 @@ func (c *Client) SetPartitions(ctx context.Context, name string, total int64) er
 func (c *Client) awaitPartitions(ctx context.Context, name string, partitions int64) (topic Topic, err error) {
 	c.grown.Store(name, partitions)
 	err = c.retry(ctx, func() error {
-		topic, err = c.lookupWhole(ctx, name)
+		topic, err = c.lookupComplete(ctx, name)
 		return unlessRefused(err)
 	})
 	return topic, err
 }
 
-// lookupWhole is like lookup, but fails if partitions that this process added are missing. Each request may go to a
+// lookupComplete is like lookup, but fails if partitions that this process added are missing. Each request may go to a
 // different broker, so one complete response does not guarantee the next.
-func (c *Client) lookupWhole(ctx context.Context, name string) (Topic, error) {
+func (c *Client) lookupComplete(ctx context.Context, name string) (Topic, error) {
 	topic, err := c.lookup(ctx, name)
 	grown, _ := c.grown.Load(name)
 	if partitions, _ := grown.(int64); err == nil && topic.Partitions < partitions {
@@ -247,7 +247,7 @@ func (c *Client) factorOf(name string) int64 {
 	return 1
 }
 
-// Change alters a topic's settings incrementally and reads them back. It returns a [*NotKeptError] if the cluster
+// Change alters a topic's settings incrementally and reads them back. It returns a [*NotStoredError] if the cluster
 // stores different values, and an [*UnverifiedError] if they cannot be read. Brokers lag slightly behind the
 // controller, so old values are polled for up to the request timeout.
 func (c *Client) Change(ctx context.Context, name string, change topicconfig.Change) error {
@@ -259,14 +259,14 @@ func (c *Client) Change(ctx context.Context, name string, change topicconfig.Cha
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
 	defer cancel()
 
-	var lost *NotKeptError
+	var lost *NotStoredError
 	err = c.retry(ctx, func() error {
 		entries, err := c.describeTopic(ctx, name)
 		if err != nil {
 			return unlessRefused(err)
 		}
 
-		if lost = notKept(name, change, entries); lost != nil {
+		if lost = verifyStored(name, change, entries); lost != nil {
 			return passing(lost)
 		}
 		return nil
@@ -282,30 +282,30 @@ func (c *Client) Change(ctx context.Context, name string, change topicconfig.Cha
 	return &UnverifiedError{Topic: name, Cause: err}
 }
 
-// notKept compares a topic's settings with a change, and returns nil if the whole change was stored. Sensitive settings
-// have no visible value and are skipped.
-func notKept(name string, change topicconfig.Change, entries map[string]Entry) *NotKeptError {
-	var lost *NotKeptError
+// verifyStored compares a topic's settings with a change, and returns nil if the whole change was stored. Sensitive
+// settings have no visible value and are skipped.
+func verifyStored(name string, change topicconfig.Change, entries map[string]Entry) *NotStoredError {
+	var lost *NotStoredError
 	note := func(key string, wanted *string) {
 		if lost != nil {
 			lost.More++
 			return
 		}
 
-		lost = &NotKeptError{Topic: name, Key: key, Wanted: wanted}
+		lost = &NotStoredError{Topic: name, Key: key, Wanted: wanted}
 		if entry, ok := entries[key]; ok && entry.HasValue {
 			lost.Actual = &entry.Value
 		}
 	}
 
 	for _, key := range slices.Sorted(maps.Keys(change.Set)) {
-		wanted, held := change.Set[key], entries[key]
+		wanted, entry := change.Set[key], entries[key]
 		if slices.Contains(topicconfig.DeleteOnDisableKeys(), key) {
 			continue // a one-time flag that some services do not report afterwards
 		}
 
-		stored := held.Override && topicconfig.Equal(key, wanted, held.Value)
-		if !stored && !held.Sensitive && !held.HidesOverride(key, wanted) {
+		stored := entry.Override && topicconfig.Equal(key, wanted, entry.Value)
+		if !stored && !entry.Sensitive && !entry.HidesOverride(key, wanted) {
 			note(key, &wanted)
 		}
 	}

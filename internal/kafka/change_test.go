@@ -51,7 +51,7 @@ func together(n int, call func(name string)) {
 }
 
 // Validate-only requests return the same errors as the writes.
-func TestProbes_ChangeNothingAndEndWithTheFirstWrite(t *testing.T) {
+func TestProbes_ChangeNothingAndStopAfterFirstWrite(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "there", 2, map[string]string{"retention.ms": "1"})
 	client := opened(t, fake, 10*time.Second)
@@ -91,7 +91,7 @@ func TestProbes_ChangeNothingAndEndWithTheFirstWrite(t *testing.T) {
 
 // After a lost response, the client library resends the request and gets TOPIC_ALREADY_EXISTS. The topic is ours
 // because it is newer than the snapshot and matches the request.
-func TestCreate_IsRecognisedWhenItsAnswerWasLost(t *testing.T) {
+func TestCreate_SucceedsAfterLostResponse(t *testing.T) {
 	t.Parallel()
 	for name, d := range map[string]kafkatest.Disturbance{
 		"the connection is cut after the answer":         {How: kafkatest.CutAfter, Times: 1},
@@ -115,7 +115,7 @@ func TestCreate_IsRecognisedWhenItsAnswerWasLost(t *testing.T) {
 
 // A broker that loses the controller forwards the request again, and the new controller rejects the duplicate. The
 // client sees only a delay.
-func TestCreate_IsRecognisedWhenTheBrokerHasHandedItOnTwice(t *testing.T) {
+func TestCreate_SucceedsAfterDuplicateForwarding(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	client := opened(t, fake, 10*time.Second)
 	fake.CreateTopic(t, "t", 3, map[string]string{"retention.ms": "60000"})
@@ -130,7 +130,7 @@ func TestCreate_IsRecognisedWhenTheBrokerHasHandedItOnTwice(t *testing.T) {
 
 // A topic that someone else has just created is never adopted on a healthy cluster. After a lost response, it is not
 // adopted if it differs from the request.
-func TestCreate_DoesNotTakeAStrangersTopic(t *testing.T) {
+func TestCreate_DoesNotAdoptForeignTopic(t *testing.T) {
 	lost := &kafkatest.Disturbance{Request: "CreateTopics", Writes: true, How: kafkatest.CutBefore, Times: 1}
 	for name, c := range map[string]struct {
 		partitions int32
@@ -160,7 +160,7 @@ func TestCreate_DoesNotTakeAStrangersTopic(t *testing.T) {
 }
 
 // The name becomes available once this process has deleted the topic.
-func TestCreate_OfWhatTheSnapshotShowsSendsNothing(t *testing.T) {
+func TestCreate_SendsNothingForExistingTopic(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, nil)
 	client := opened(t, fake, 5*time.Second)
@@ -180,7 +180,7 @@ func TestCreate_OfWhatTheSnapshotShowsSendsNothing(t *testing.T) {
 }
 
 // The call waits for the response and returns the topic with the error, so that the caller can record it.
-func TestCreate_ThatIsInterruptedReturnsWhatItHasCreated(t *testing.T) {
+func TestCreate_ReturnsTopicWhenInterrupted(t *testing.T) {
 	t.Parallel()
 	for name, d := range map[string]kafkatest.Disturbance{
 		"the answer is slow":            {Request: "CreateTopics", Writes: true, How: kafkatest.Delay, By: time.Second},
@@ -206,7 +206,7 @@ func TestCreate_ThatIsInterruptedReturnsWhatItHasCreated(t *testing.T) {
 }
 
 // The error names the setting and the requested and actual values.
-func TestWrites_ThatAreNotKeptAreErrors(t *testing.T) {
+func TestWrites_FailIfValueIsNotStored(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, map[string]string{"retention.ms": "1"})
@@ -232,14 +232,14 @@ func TestWrites_ThatAreNotKeptAreErrors(t *testing.T) {
 			return err
 		}, `topic "new": retention.ms is "604800000", but should be "60000"`},
 	} {
-		var lost *kafka.NotKeptError
+		var lost *kafka.NotStoredError
 		if err := c.write(); !errors.As(err, &lost) || err.Error() != c.want {
 			t.Errorf("%v, want %s", err, c.want)
 		}
 	}
 }
 
-func TestChange_WaitsForABrokerThatTrails(t *testing.T) {
+func TestChange_WaitsForLaggingBroker(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, nil)
 	client := opened(t, fake, 10*time.Second)
@@ -257,7 +257,7 @@ func TestChange_WaitsForABrokerThatTrails(t *testing.T) {
 }
 
 // Brokers learn of a new topic at different times, and the tiered storage resource reads it immediately.
-func TestReread_WaitsForABrokerThatTrails(t *testing.T) {
+func TestReread_WaitsForLaggingBroker(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	client := opened(t, fake, 10*time.Second)
 	if _, err := client.Create(deadline(t, 20*time.Second), asked("new")); err != nil {
@@ -272,7 +272,7 @@ func TestReread_WaitsForABrokerThatTrails(t *testing.T) {
 
 // A retry after a lost response fails because the partitions already exist. That counts as success only if the topic
 // has the requested number.
-func TestSetPartitions_ReachesItsGoalWhenTheAnswerWasLost(t *testing.T) {
+func TestSetPartitions_SucceedsAfterLostResponse(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 3, nil) // the result of the unacknowledged request
@@ -292,7 +292,7 @@ func TestSetPartitions_ReachesItsGoalWhenTheAnswerWasLost(t *testing.T) {
 }
 
 // Only credentials that can modify nothing are read-only. They never send CreateTopics, not even validate-only.
-func TestSnapshot_KnowsTheRights(t *testing.T) {
+func TestSnapshot_ReportsAuthorizedOperations(t *testing.T) {
 	reads := append(kafkatest.RightsOn("*", "Describe", "DescribeConfigs"), kafkatest.Right{Operation: "Describe"})
 	for name, c := range map[string]struct {
 		rights   []kafkatest.Right
@@ -323,7 +323,7 @@ func TestSnapshot_KnowsTheRights(t *testing.T) {
 }
 
 // A read-only principal gets the defaults from a broker's settings, which only that broker can describe.
-func TestSnapshot_DefaultsComeFromABrokerThatAnswers(t *testing.T) {
+func TestSnapshot_DefaultsSkipUnresponsiveBroker(t *testing.T) {
 	t.Parallel()
 	onCluster := kafkatest.Right{Operation: "DescribeConfigs"}
 	rights := append(kafkatest.RightsOn("*", "Describe", "DescribeConfigs"), onCluster)
@@ -345,14 +345,14 @@ func TestSnapshot_DefaultsComeFromABrokerThatAnswers(t *testing.T) {
 }
 
 // Unknown topics are the exception, because the controller never lags.
-func TestWrites_AreSentAgainWhereKafkaCallsThatOfUse(t *testing.T) {
+func TestWrites_RetryRetriableErrors(t *testing.T) {
 	t.Parallel()
 	for _, code := range []string{
 		"NOT_CONTROLLER", "REQUEST_TIMED_OUT", "THROTTLING_QUOTA_EXCEEDED", "COORDINATOR_LOAD_IN_PROGRESS",
 	} {
 		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 		client := opened(t, fake, 10*time.Second)
-		for _, write := range lifeOfWrites(deadline(t, time.Minute), client) {
+		for _, write := range allWrites(deadline(t, time.Minute), client) {
 			remove := fake.Fail(t, kafkatest.Fault{
 				Request: write.request, Code: code, Writes: write.request != "DeleteTopics", Times: 2,
 			})
@@ -364,7 +364,7 @@ func TestWrites_AreSentAgainWhereKafkaCallsThatOfUse(t *testing.T) {
 }
 
 // The creation waits only if the snapshot had enough brokers.
-func TestCreate_WaitsForABrokerThatRestarts(t *testing.T) {
+func TestCreate_WaitsForRestartingBroker(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	client := opened(t, fake, 10*time.Second)
@@ -388,7 +388,7 @@ func TestCreate_WaitsForABrokerThatRestarts(t *testing.T) {
 
 // A broker that stops after the snapshot must not fail the plan, because the write would wait for it. If all brokers
 // are up, the rejection stands.
-func TestProbes_ABrokerThatRestartsRefusesNothing(t *testing.T) {
+func TestProbes_TolerateRestartingBroker(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "there", 2, nil)

@@ -54,15 +54,15 @@ type Client struct {
 	kgo    *kgo.Client
 	log    *eventLog
 
-	opening   opening
+	bootstrap bootstrap
 	seeds     seeds
 	failure   lastFailure
-	lost      lostAnswers
+	lost      lostResponses
 	throttles throttles
 	history
-	// asking is canceled when the controller mutation quota throttles a validate-only request.
-	asking     context.Context
-	stopAsking context.CancelFunc
+	// validation is canceled when the controller mutation quota throttles a validate-only request.
+	validation     context.Context
+	stopValidation context.CancelFunc
 
 	snapshot     once[*Snapshot]
 	seesAll      once[bool]
@@ -86,10 +86,10 @@ func New(config Config) (*Client, error) {
 	}
 
 	client := &Client{
-		config: config, opening: opening{done: make(chan struct{})}, log: &eventLog{config.Logger, config.secrets()},
+		config: config, bootstrap: bootstrap{done: make(chan struct{})}, log: &eventLog{config.Logger, config.secrets()},
 	}
 
-	client.asking, client.stopAsking = context.WithCancel(context.Background())
+	client.validation, client.stopValidation = context.WithCancel(context.Background())
 	if config.TLS != nil {
 		var err error
 		if client.tls, err = config.TLS.config(); err != nil {
@@ -112,7 +112,7 @@ func New(config Config) (*Client, error) {
 	}
 
 	if config.SASL != nil {
-		mechanism, err := config.login()
+		mechanism, err := config.saslMechanism()
 		if err != nil {
 			return nil, fmt.Errorf("configuring SASL: %w", err)
 		}

@@ -49,7 +49,7 @@ func deadline(t *testing.T, d time.Duration) context.Context {
 }
 
 // A snapshot takes a fixed number of requests plus one per batch of topics, regardless of the number of callers.
-func TestSnapshot_CostsAFewRequestsForAllCallers(t *testing.T) {
+func TestSnapshot_IsBatchedAndShared(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	const topics = 600
 	for i := range topics {
@@ -85,7 +85,7 @@ func TestSnapshot_CostsAFewRequestsForAllCallers(t *testing.T) {
 	}
 }
 
-func TestSnapshot_TellsOverridesFromDefaults(t *testing.T) {
+func TestSnapshot_DistinguishesOverridesFromDefaults(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "a", 4, map[string]string{"cleanup.policy": "compact"})
 	client := connect(t, fake, 10*time.Second)
@@ -192,7 +192,7 @@ func TestCreate_WaitsUntilTheTopicCanBeRead(t *testing.T) {
 }
 
 // Changes are incremental, and a deleted topic is gone when Delete returns.
-func TestChange_SetsAndRemovesOneByOne(t *testing.T) {
+func TestChange_IsIncremental(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, map[string]string{"retention.ms": "1", "segment.ms": "2", "flush.ms": "3"})
 	client := connect(t, fake, 10*time.Second)

@@ -26,12 +26,12 @@ type Problem struct {
 	Title string
 	// Setting is the provider argument that is most likely wrong, such as "tls.ca_pem", or empty.
 	Setting string
-	// Cure tells the user what to do.
-	Cure string
+	// Fix tells the user what to do.
+	Fix string
 
-	// patience is how long to retry, as a percentage of the request timeout. It is 0 for permanent failures.
-	patience int
-	matches  func(error) bool
+	// retryPercent is how long to retry, as a percentage of the request timeout. It is 0 for permanent failures.
+	retryPercent int
+	matches      func(error) bool
 }
 
 // Windows Sockets error codes. On Windows, the constants of package syscall do not match them.
@@ -45,47 +45,47 @@ const (
 // problems classifies connection errors. The first match wins.
 var problems = []Problem{
 	{
-		Title:    "SOCKS5 proxy is unreachable",
-		Setting:  "proxy_url",
-		Cure:     "Start the proxy or SSH tunnel, or correct the host and port in proxy_url.",
-		patience: 5,
-		matches:  is(errProxyUnreachable),
+		Title:        "SOCKS5 proxy is unreachable",
+		Setting:      "proxy_url",
+		Fix:          "Start the proxy or SSH tunnel, or correct the host and port in proxy_url.",
+		retryPercent: 5,
+		matches:      is(errProxyUnreachable),
 	},
 	{
 		Title:   "SOCKS5 proxy authentication failed",
 		Setting: "proxy_url",
-		Cure:    "Check the username and password in proxy_url. Special characters must be percent-encoded.",
+		Fix:     "Check the username and password in proxy_url. Special characters must be percent-encoded.",
 		matches: isProxyAuthenticationError,
 	},
 	{
-		Title:    "SOCKS5 proxy did not connect to the broker",
-		Setting:  "proxy_url",
-		Cure:     "Check that proxy_url points to a SOCKS5 server, and that it can resolve and reach the broker.",
-		patience: 25, // a broker may be starting
-		matches:  is(errProxyHandshake),
+		Title:        "SOCKS5 proxy did not connect to the broker",
+		Setting:      "proxy_url",
+		Fix:          "Check that proxy_url points to a SOCKS5 server, and that it can resolve and reach the broker.",
+		retryPercent: 25, // a broker may be starting
+		matches:      is(errProxyHandshake),
 	},
 	{
 		Title:   "Cannot obtain authentication credentials",
 		Setting: "sasl",
-		Cure:    "Check the token or credentials source. The failure occurred before authenticating with Kafka.",
+		Fix:     "Check the token or credentials source. The failure occurred before authenticating with Kafka.",
 		matches: func(err error) bool { var token *TokenError; return errors.As(err, &token) },
 	},
 	{
 		Title:   "Unsupported SASL mechanism",
 		Setting: "sasl.mechanism",
-		Cure:    "Set sasl.mechanism to one that the listener supports.",
+		Fix:     "Set sasl.mechanism to one that the listener supports.",
 		matches: is(kerr.UnsupportedSaslMechanism),
 	},
 	{
 		Title:   "Kafka listener does not use SASL",
 		Setting: "sasl",
-		Cure:    "Remove sasl and its environment variables, or use the port of a listener with SASL.",
+		Fix:     "Remove sasl and its environment variables, or use the port of a listener with SASL.",
 		matches: is(kerr.IllegalSaslState),
 	},
 	{
 		Title:   "Kafka authentication failed",
 		Setting: "sasl",
-		Cure:    "Check that the credentials are valid for this cluster and this SASL mechanism.",
+		Fix:     "Check that the credentials are valid for this cluster and this SASL mechanism.",
 		matches: func(err error) bool {
 			return is(kerr.SaslAuthenticationFailed)(err) || mentions("OAUTHBEARER authentication failed")(err)
 		},
@@ -93,67 +93,67 @@ var problems = []Problem{
 	{
 		Title:   "Broker certificate does not match the host name",
 		Setting: "tls.server_name",
-		Cure:    "Set tls.server_name to a name in the certificate, or use that name in bootstrap_servers.",
+		Fix:     "Set tls.server_name to a name in the certificate, or use that name in bootstrap_servers.",
 		matches: func(err error) bool { var name x509.HostnameError; return errors.As(err, &name) },
 	},
 	{
 		Title:   "Broker certificate is signed by an unknown authority",
 		Setting: "tls.ca_pem",
-		Cure:    "Set tls.ca_pem to the CA certificate that signed the broker certificates.",
+		Fix:     "Set tls.ca_pem to the CA certificate that signed the broker certificates.",
 		matches: func(err error) bool { var authority x509.UnknownAuthorityError; return errors.As(err, &authority) },
 	},
 	{
 		Title:   "Broker certificate is invalid",
-		Cure:    "Renew or correct the certificate on the broker, and check the clock of this machine.",
+		Fix:     "Renew or correct the certificate on the broker, and check the clock of this machine.",
 		matches: func(err error) bool { var failed *tls.CertificateVerificationError; return errors.As(err, &failed) },
 	},
 	{
 		Title:   "Kafka listener rejected the client certificate",
 		Setting: "tls.certificate_pem",
-		Cure:    "Set tls.certificate_pem and tls.private_key_pem to a valid certificate that the brokers trust.",
+		Fix:     "Set tls.certificate_pem and tls.private_key_pem to a valid certificate that the brokers trust.",
 		matches: func(err error) bool { return isAlert(err) && mentions("certificate")(err) },
 	},
 	{
 		Title:   "TLS handshake failed",
 		Setting: "tls",
-		Cure: "If the listener requires a client certificate, set tls.certificate_pem. Otherwise check that it " +
+		Fix: "If the listener requires a client certificate, set tls.certificate_pem. Otherwise check that it " +
 			"supports TLS 1.2 or 1.3, with a common cipher.",
 		matches: isAlert,
 	},
 	{
-		Title:    "Kafka listener requires TLS",
-		Setting:  "tls.enabled",
-		Cure:     "Remove tls.enabled = false, or use the port of a listener without TLS.",
-		patience: 5,
-		matches:  mentions("tls alert record"),
+		Title:        "Kafka listener requires TLS",
+		Setting:      "tls.enabled",
+		Fix:          "Remove tls.enabled = false, or use the port of a listener without TLS.",
+		retryPercent: 5,
+		matches:      mentions("tls alert record"),
 	},
 	{
-		Title:    "Kafka listener requires authentication",
-		Setting:  "sasl",
-		Cure:     "Set sasl, or use the port of a listener without SASL.",
-		patience: 5,
-		matches:  mentions("is SASL missing?"),
+		Title:        "Kafka listener requires authentication",
+		Setting:      "sasl",
+		Fix:          "Set sasl, or use the port of a listener without SASL.",
+		retryPercent: 5,
+		matches:      mentions("is SASL missing?"),
 	},
 	{
 		Title:   "Kafka host name cannot be resolved",
 		Setting: "bootstrap_servers",
-		Cure: "Correct the name, or run Terraform where it can be resolved: names of private clusters are often " +
+		Fix: "Correct the name, or run Terraform where it can be resolved: names of private clusters are often " +
 			"known only inside their network.",
-		patience: 5,
-		matches:  func(err error) bool { var name *net.DNSError; return errors.As(err, &name) },
+		retryPercent: 5,
+		matches:      func(err error) bool { var name *net.DNSError; return errors.As(err, &name) },
 	},
 	{
-		Title:    "Connection to Kafka was refused",
-		Setting:  "bootstrap_servers",
-		Cure:     "Correct the port, or start the broker.",
-		patience: 25, // a broker may be starting
-		matches:  is(syscall.ECONNREFUSED, wsaConnectionRefused),
+		Title:        "Connection to Kafka was refused",
+		Setting:      "bootstrap_servers",
+		Fix:          "Correct the port, or start the broker.",
+		retryPercent: 25, // a broker may be starting
+		matches:      is(syscall.ECONNREFUSED, wsaConnectionRefused),
 	},
 	{
-		Title:    "Connection to Kafka timed out",
-		Setting:  "bootstrap_servers",
-		Cure:     "Check the address, and that firewalls and security groups let this machine connect.",
-		patience: 90,
+		Title:        "Connection to Kafka timed out",
+		Setting:      "bootstrap_servers",
+		Fix:          "Check the address, and that firewalls and security groups let this machine connect.",
+		retryPercent: 90,
 		matches: func(err error) bool {
 			var network net.Error
 			return errors.As(err, &network) && network.Timeout() ||
@@ -164,15 +164,15 @@ var problems = []Problem{
 	{
 		Title:   "Kafka closed the connection",
 		Setting: "tls.enabled",
-		Cure: "If the listener has no TLS, as on a new self-managed Kafka, set tls.enabled = false. Otherwise " +
+		Fix: "If the listener has no TLS, as on a new self-managed Kafka, set tls.enabled = false. Otherwise " +
 			"check that this port belongs to a Kafka listener.",
-		patience: 5,
-		matches:  func(error) bool { return true },
+		retryPercent: 5,
+		matches:      func(error) bool { return true },
 	},
 }
 
 // IsNetwork reports whether the failure may be caused by the network path rather than by credentials or certificates.
-func (p Problem) IsNetwork() bool { return p.patience > 0 }
+func (p Problem) IsNetwork() bool { return p.retryPercent > 0 }
 
 // Problems returns all kinds of connection failure, for the message catalog.
 func Problems() []Problem { return slices.Clone(problems) }
@@ -217,22 +217,22 @@ func (c *Client) connectError(server string, err error) *ConnectError {
 	detail := redact(err.Error(), c.config.secrets())
 	e := &ConnectError{Problem: problems[at], Server: server, Detail: detail, Cause: err}
 	if at == len(problems)-1 && c.tls == nil { // TLS is already disabled
-		e.Setting, e.Cure = "bootstrap_servers", "Check that this port belongs to a Kafka listener."
+		e.Setting, e.Fix = "bootstrap_servers", "Check that this port belongs to a Kafka listener."
 	}
 	if e.Setting == "tls.certificate_pem" && c.tls != nil && len(c.tls.Certificates) > 0 {
 		if own := c.tls.Certificates[0].Leaf; time.Now().After(own.NotAfter) {
-			e.Cure = "Renew the client certificate: it expired on " + own.NotAfter.Format("2 January 2006") + "."
+			e.Fix = "Renew the client certificate: it expired on " + own.NotAfter.Format("2 January 2006") + "."
 		}
 	}
 
 	if e.Setting == "bootstrap_servers" && !slices.Contains(c.config.Servers, server) {
-		e.Setting, e.Cure = "", "A broker advertises this address (advertised.listeners). "+
+		e.Setting, e.Fix = "", "A broker advertises this address (advertised.listeners). "+
 			"Run Terraform where it can be reached, or change the address that the broker advertises."
 	}
 
 	if at == len(problems)-1 && c.config.Proxy != nil {
 		// A proxy may confirm a connection first, and close it if the target turns out to be unreachable.
-		e.Cure = "First check that the proxy can resolve and reach this address. " + e.Cure
+		e.Fix = "First check that the proxy can resolve and reach this address. " + e.Fix
 	}
 
 	return e

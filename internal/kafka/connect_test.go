@@ -46,27 +46,27 @@ func TestConnectError_NamesTheProblem(t *testing.T) {
 		"Kafka closed the connection":                          io.EOF,
 	} {
 		failed := client.connectError("b1:9092", fmt.Errorf("unable to dial: %w", err))
-		if failed.Title != want || titles[want] || failed.Cure == "" || strings.Contains(failed.Error(), "hunter2") ||
+		if failed.Title != want || titles[want] || failed.Fix == "" || strings.Contains(failed.Error(), "hunter2") ||
 			!errors.Is(failed, err) {
 			t.Errorf("%s: %+v", want, failed)
 		}
 		titles[want] = true
 	}
 
-	if failed := client.connectError("b1:9092", io.EOF); strings.Contains(failed.Cure, "tls.enabled") {
+	if failed := client.connectError("b1:9092", io.EOF); strings.Contains(failed.Fix, "tls.enabled") {
 		t.Errorf("TLS is off already: %+v", failed)
 	}
 
 	expiry := time.Date(2026, time.December, 23, 0, 0, 0, 0, time.UTC)
 	client.tls = &tls.Config{Certificates: []tls.Certificate{{Leaf: &x509.Certificate{NotAfter: expiry}}}}
 	refused := client.connectError("b1:9092", alert("expired certificate"))
-	if !strings.Contains(refused.Cure, "expired on 23 December 2026") {
+	if !strings.Contains(refused.Fix, "expired on 23 December 2026") {
 		t.Errorf("%+v", refused)
 	}
 
 	// An advertised address cannot be corrected in the provider block.
 	failed := client.connectError("10.0.0.1:9092", syscall.ECONNREFUSED)
-	if failed.Setting != "" || !strings.Contains(failed.Cure, "advertised.listeners") {
+	if failed.Setting != "" || !strings.Contains(failed.Fix, "advertised.listeners") {
 		t.Errorf("%+v", failed)
 	}
 }

@@ -31,22 +31,22 @@ type NewTopic struct {
 // the error is [ErrDeletionPending].
 //
 // If the topic was created despite an error, Create returns both, and the caller must record the topic. A
-// [*NotVisibleError] means that it cannot be read yet, and a [*NotKeptError] that it differs from the request.
-func (c *Client) Create(ctx context.Context, asked NewTopic) (Topic, error) {
-	if c.Exists(asked.Name) {
-		return Topic{}, fmt.Errorf("creating topic %q: %w", asked.Name, kerr.TopicAlreadyExists)
+// [*NotVisibleError] means that it cannot be read yet, and a [*NotStoredError] that it differs from the request.
+func (c *Client) Create(ctx context.Context, spec NewTopic) (Topic, error) {
+	if c.Exists(spec.Name) {
+		return Topic{}, fmt.Errorf("creating topic %q: %w", spec.Name, kerr.TopicAlreadyExists)
 	}
 
 	first := time.Now().UnixMilli()
-	created, unsure, err := c.createWhenNameIsFree(ctx, asked)
-	if err != nil && unsure {
+	created, uncertain, err := c.createWhenNameIsFree(ctx, spec)
+	if err != nil && uncertain {
 		if c.lost.creation.Load() >= first { // the controller may have committed it just before a full outage
 			_ = c.retry(ctx, func() error {
 				_, away := c.liveBrokers(ctx)
 				return unlessRefused(away)
 			})
 		}
-		if found, ok := c.recognise(ctx, asked, err); ok {
+		if found, ok := c.findCreated(ctx, spec, err); ok {
 			return found, nil
 		}
 	}
@@ -54,36 +54,36 @@ func (c *Client) Create(ctx context.Context, asked NewTopic) (Topic, error) {
 		return Topic{}, err
 	}
 
-	c.created.Store(asked.Name, created.ID)
-	if _, err = c.awaitPartitions(ctx, asked.Name, created.Partitions); err == nil && created.Entries == nil {
+	c.created.Store(spec.Name, created.ID)
+	if _, err = c.awaitPartitions(ctx, spec.Name, created.Partitions); err == nil && created.Entries == nil {
 		var read Topic
-		if read, err = c.Reread(ctx, asked.Name); err == nil {
+		if read, err = c.Reread(ctx, spec.Name); err == nil {
 			created = read
 		}
 	}
 	if err != nil {
-		return created, &NotVisibleError{Topic: asked.Name, Cause: err}
+		return created, &NotVisibleError{Topic: spec.Name, Cause: err}
 	}
 
-	return created, createdAsAsked(asked, created)
+	return created, verifyCreated(spec, created)
 }
 
 // createWhenNameIsFree sends the creation, and repeats it while a deletion of the same name is pending. With ZooKeeper,
 // a deleted topic leaves the metadata immediately but blocks its name until all replicas are gone
 // (AdminZkClient.validateTopicCreate, Apache Kafka 2.8). uncertain reports that an attempt may have succeeded despite
 // the error.
-func (c *Client) createWhenNameIsFree(ctx context.Context, asked NewTopic) (created Topic, uncertain bool, err error) {
+func (c *Client) createWhenNameIsFree(ctx context.Context, spec NewTopic) (created Topic, uncertain bool, err error) {
 	send := func(ctx context.Context) (err error) {
 		began := time.Now()
-		created, err = c.sendCreate(ctx, asked, false)
+		created, err = c.sendCreate(ctx, spec, false)
 		// Kafka checks for an existing topic before the quota, so throttling proves that nothing was created.
 		uncertain = !IsThrottled(err) && (uncertain || c.lost.mayRepeat(began) || IsUndecided(err))
 		return err
 	}
 
 	err = c.retry(ctx, func() error {
-		err := c.write(ctx, asked.ReplicationFactor, send)
-		if IsTopicExists(err) && c.isMissingFromAnyBroker(context.WithoutCancel(ctx), asked.Name) {
+		err := c.write(ctx, spec.ReplicationFactor, send)
+		if IsTopicExists(err) && c.isMissingFromAnyBroker(context.WithoutCancel(ctx), spec.Name) {
 			return passing(ErrDeletionPending)
 		}
 		return err
@@ -103,10 +103,10 @@ func (c *Client) isMissingFromAnyBroker(ctx context.Context, name string) bool {
 	return false
 }
 
-// recognise looks for the topic that an unacknowledged request created. The topic must be newer than the snapshot and
+// findCreated looks for the topic that an unacknowledged request created. The topic must be newer than the snapshot and
 // have exactly the requested partitions, replicas and overrides; any other topic belongs to someone else. It uses its
 // own timeout because it also runs after ctx has ended.
-func (c *Client) recognise(ctx context.Context, asked NewTopic, refusal error) (Topic, bool) {
+func (c *Client) findCreated(ctx context.Context, spec NewTopic, rejection error) (Topic, bool) {
 	snapshot := c.seen()
 	if snapshot == nil {
 		return Topic{}, false
@@ -117,65 +117,65 @@ func (c *Client) recognise(ctx context.Context, asked NewTopic, refusal error) (
 
 	var found Topic
 	err := c.retry(ctx, func() (err error) {
-		found, err = c.Reread(ctx, asked.Name)
-		if IsUnknownTopic(err) && !IsTopicExists(refusal) {
+		found, err = c.Reread(ctx, spec.Name)
+		if IsUnknownTopic(err) && !IsTopicExists(rejection) {
 			return err // after TOPIC_ALREADY_EXISTS, in contrast, this broker merely lags
 		}
 		return unlessRefused(err)
 	})
 
-	if old := snapshot.Topics[asked.Name].ID; err != nil || old != "" && old == found.ID {
+	if old := snapshot.Topics[spec.Name].ID; err != nil || old != "" && old == found.ID {
 		return Topic{}, false
 	}
-	if asked.Partitions < 0 {
-		asked.Partitions = snapshot.Defaults.Partitions
+	if spec.Partitions < 0 {
+		spec.Partitions = snapshot.Defaults.Partitions
 	}
 
-	asked.ReplicationFactor = c.orDefault(asked.ReplicationFactor)
-	return found, createdAsAsked(asked, found) == nil && topicconfig.Diff(asked.Settings, found.Overrides()).Empty()
+	spec.ReplicationFactor = c.factorOrDefault(spec.ReplicationFactor)
+	return found, verifyCreated(spec, found) == nil && topicconfig.Diff(spec.Settings, found.Overrides()).Empty()
 }
 
-// createdAsAsked compares a new topic with the request, ignoring values that were left to the cluster.
-func createdAsAsked(asked NewTopic, created Topic) error {
+// verifyCreated compares a new topic with the request, ignoring values that were left to the cluster.
+func verifyCreated(spec NewTopic, created Topic) error {
 	for _, count := range []struct {
-		what         string
-		asked, found int64
+		what        string
+		spec, found int64
 	}{
-		{"partitions", asked.Partitions, created.Partitions},
-		{"replication factor", asked.ReplicationFactor, created.ReplicationFactor},
+		{"partitions", spec.Partitions, created.Partitions},
+		{"replication factor", spec.ReplicationFactor, created.ReplicationFactor},
 	} {
-		if count.asked > 0 && count.asked != count.found {
-			wanted, actual := strconv.FormatInt(count.asked, 10), strconv.FormatInt(count.found, 10)
-			return &NotKeptError{Topic: asked.Name, Key: count.what, Wanted: &wanted, Actual: &actual}
+		if count.spec > 0 && count.spec != count.found {
+			wanted, actual := strconv.FormatInt(count.spec, 10), strconv.FormatInt(count.found, 10)
+			return &NotStoredError{Topic: spec.Name, Key: count.what, Wanted: &wanted, Actual: &actual}
 		}
 	}
 
-	if lost := notKept(asked.Name, topicconfig.Change{Set: asked.Settings}, created.Entries); lost != nil {
+	if lost := verifyStored(spec.Name, topicconfig.Change{Set: spec.Settings}, created.Entries); lost != nil {
 		return lost
 	}
 
 	return nil
 }
 
-// lostAnswers records when a connection last failed during a request. After that, TOPIC_ALREADY_EXISTS may refer to our
-// own topic: the client library resends a request whose connection failed, and so does a broker that loses the
+// lostResponses records when a connection last failed during a request. After that, TOPIC_ALREADY_EXISTS may refer to
+// our own topic: the client library resends a request whose connection failed, and so does a broker that loses the
 // controller.
-type lostAnswers struct {
+type lostResponses struct {
 	last, creation atomic.Int64 // Unix milliseconds, for any request and for CreateTopics
 }
 
 const (
-	// handedOnTwice is shorter than a broker needs to find a new controller, and longer than most clusters need to
+	// reforwardDelay is shorter than a broker needs to find a new controller, and longer than most clusters need to
 	// create a topic.
-	handedOnTwice = 250 * time.Millisecond
-	// unquiet is how long after a connection failure requests may still be duplicated. It exceeds a controller
+	reforwardDelay = 250 * time.Millisecond
+	// unstablePeriod is how long after a connection failure requests may still be duplicated. It exceeds a controller
 	// failover.
-	unquiet = 30 * time.Second
+	unstablePeriod = 30 * time.Second
 )
 
 // OnBrokerE2E is called by the client library after each request. Bootstrap servers are ignored, because the first
 // response cancels the requests to the others.
-func (l *lostAnswers) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, e2e kgo.BrokerE2E) {
+func (l *lostResponses) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, e2e kgo.BrokerE2E) {
 	if e2e.BytesWritten > 0 && e2e.Err() != nil && !isSeed(meta) {
 		l.note()
 		if key == kmsg.CreateTopics.Int16() {
@@ -185,9 +185,9 @@ func (l *lostAnswers) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, e2e kgo.Br
 }
 
 // note records a request that got no response but may have been executed.
-func (l *lostAnswers) note() { l.last.Store(time.Now().UnixMilli()) }
+func (l *lostResponses) note() { l.last.Store(time.Now().UnixMilli()) }
 
 // mayRepeat reports whether a request sent at the given time may have been executed twice.
-func (l *lostAnswers) mayRepeat(sent time.Time) bool {
-	return time.Since(sent) >= handedOnTwice || time.Since(time.UnixMilli(l.last.Load())) < unquiet
+func (l *lostResponses) mayRepeat(sent time.Time) bool {
+	return time.Since(sent) >= reforwardDelay || time.Since(time.UnixMilli(l.last.Load())) < unstablePeriod
 }

@@ -51,8 +51,8 @@ func (c *Client) defaults(ctx context.Context, snapshot *Snapshot) (Defaults, er
 		return defaults, nil
 	}
 
-	var answered *Error
-	if err != nil && !errors.As(err, &answered) {
+	var rejected *Error
+	if err != nil && !errors.As(err, &rejected) {
 		return Defaults{}, err
 	}
 
@@ -80,7 +80,7 @@ func (c *Client) defaultsFromCreate(ctx context.Context, name string) (Defaults,
 	}
 
 	defaults := Defaults{Partitions: topic.Partitions, ReplicationFactor: topic.ReplicationFactor}
-	if _, whole := topic.Entries[topicconfig.RetentionBytes]; whole {
+	if _, complete := topic.Entries[topicconfig.RetentionBytes]; complete {
 		defaults.Settings, defaults.entries = topic.Effective(), topic.Entries
 	}
 
@@ -90,11 +90,11 @@ func (c *Client) defaultsFromCreate(ctx context.Context, name string) (Defaults,
 // defaultsFromBroker completes known from a broker's settings.
 func (c *Client) defaultsFromBroker(ctx context.Context, snapshot *Snapshot, known Defaults) (Defaults, error) {
 	values, err := c.brokerSettings(ctx, snapshot)
-	var refused *Error
+	var rejected *Error
 	switch {
-	case errors.As(err, &refused):
+	case errors.As(err, &rejected):
 		if errors.Is(err, kerr.ClusterAuthorizationFailed) { // broker settings require a cluster permission
-			known.Denied = refused
+			known.Denied = rejected
 		}
 		return known, nil // callers fall back to the platform's defaults
 	case err != nil:
@@ -123,9 +123,9 @@ func firstNumber(known int64, text string) int64 {
 	return n
 }
 
-// everyKafka are the settings that every supported Kafka lists (LogConfig of Apache Kafka 2.3, the first with
+// commonSettings are the settings that every supported Kafka lists (LogConfig of Apache Kafka 2.3, the first with
 // IncrementalAlterConfigs). A service that omits one of them lists only a subset, so it may accept unlisted settings.
-var everyKafka = []string{
+var commonSettings = []string{
 	topicconfig.CleanupPolicy, "compression.type", "delete.retention.ms", "file.delete.delay.ms",
 	"flush.messages", "flush.ms", "index.interval.bytes", "max.compaction.lag.ms", "max.message.bytes",
 	"message.timestamp.type", "min.cleanable.dirty.ratio", "min.compaction.lag.ms", "min.insync.replicas",
@@ -133,9 +133,9 @@ var everyKafka = []string{
 	topicconfig.SegmentIndexBytes, "segment.jitter.ms", "segment.ms", "unclean.leader.election.enable",
 }
 
-// declare returns the topic settings that the cluster lists, with their types. It merges those of existing topics with
-// the controller's, which can differ during a rolling upgrade. It returns nil if the list is incomplete.
-func (s *Snapshot) declare() map[string]topicconfig.Type {
+// declaredSettings returns the topic settings that the cluster lists, with their types. It merges those of existing
+// topics with the controller's, which can differ during a rolling upgrade. It returns nil if the list is incomplete.
+func (s *Snapshot) declaredSettings() map[string]topicconfig.Type {
 	declared := map[string]topicconfig.Type{}
 	for key := range s.Defaults.entries {
 		declared[key] = topicconfig.Text
@@ -149,7 +149,7 @@ func (s *Snapshot) declare() map[string]topicconfig.Type {
 		}
 	}
 
-	for _, key := range everyKafka {
+	for _, key := range commonSettings {
 		if _, listed := declared[key]; !listed {
 			return nil
 		}

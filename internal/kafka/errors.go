@@ -96,8 +96,8 @@ func isUnsupported(err error) bool {
 	return strings.Contains(err.Error(), "broker is too old") || strings.Contains(err.Error(), "request key is unknown")
 }
 
-// NotKeptError means that the cluster acknowledged a write but stores a different value.
-type NotKeptError struct {
+// NotStoredError means that the cluster acknowledged a write but stores a different value.
+type NotStoredError struct {
 	Topic string
 	// Key is the setting, or "partitions" or "replication factor".
 	Key string
@@ -107,7 +107,7 @@ type NotKeptError struct {
 	More int
 }
 
-func (e *NotKeptError) Error() string {
+func (e *NotStoredError) Error() string {
 	text := func(value *string) string {
 		if value == nil {
 			return "not set"

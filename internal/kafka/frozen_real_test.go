@@ -28,7 +28,7 @@ func TestRealClient_SurvivesAFrozenBroker(t *testing.T) {
 		Nodes: 3, Config: map[string]string{"broker.session.timeout.ms": "2000"}, // shorter than one attempt
 	})
 
-	cluster.AwaitWhole(t.Context(), t)
+	cluster.AwaitHealthy(t.Context(), t)
 	servers := strings.Split(cluster.Bootstrap(), ",")
 	frozen := int(activeController(t, servers)) % 3 // the zero-based index of the next node
 	clients := map[string]*kafka.Client{}

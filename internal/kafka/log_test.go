@@ -33,7 +33,7 @@ func logged(t *testing.T, config kafka.Config) string {
 }
 
 // No secret is logged at any level, even if an error echoes it.
-func TestLog_HasNoSecret(t *testing.T) {
+func TestLog_RedactsSecrets(t *testing.T) {
 	const secret = "s3cret-of-the-login"
 	hidden := kafka.NewSecret(secret)
 	for name, sasl := range map[string]kafka.SASL{

@@ -96,8 +96,8 @@ type OAuth struct {
 	Extensions map[string]string
 }
 
-// login builds the mechanism for the client library.
-func (c Config) login() (sasl.Mechanism, error) {
+// saslMechanism builds the mechanism for the client library.
+func (c Config) saslMechanism() (sasl.Mechanism, error) {
 	user, password := c.SASL.Username, c.SASL.Password.Reveal()
 	switch c.SASL.Mechanism {
 	case Plain:
@@ -113,7 +113,7 @@ func (c Config) login() (sasl.Mechanism, error) {
 			return oauth.Auth{Token: token, Extensions: c.SASL.OAuth.Extensions}, err
 		}), nil
 	case AWSIAM:
-		return &awsLogin{settings: c.SASL.AWS, timeout: c.stepTimeout()}, nil
+		return &awsMechanism{settings: c.SASL.AWS, timeout: c.stepTimeout()}, nil
 	}
 
 	return nil, fmt.Errorf("unknown SASL mechanism %q", c.SASL.Mechanism)
@@ -214,12 +214,12 @@ func (s *tokenSource) failed(err error) error {
 	}
 
 	var (
-		answer *oauth2.RetrieveError
-		sent   *url.Error
+		response *oauth2.RetrieveError
+		sent     *url.Error
 	)
 	switch {
-	case errors.As(err, &answer) && answer.Response != nil:
-		said := strings.Join([]string{answer.Response.Status, answer.ErrorCode, answer.ErrorDescription}, " ")
+	case errors.As(err, &response) && response.Response != nil:
+		said := strings.Join([]string{response.Response.Status, response.ErrorCode, response.ErrorDescription}, " ")
 		failure.Reason = "it returned " + strings.TrimSpace(said)
 	case errors.As(err, &sent):
 		failure.Reason = sent.Err.Error() // omits the URL, which may contain a secret

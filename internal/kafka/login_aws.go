@@ -53,8 +53,8 @@ type AWS struct {
 	WebIdentityTokenFile string
 }
 
-// awsLogin implements the AWS_MSK_IAM mechanism. It is safe for concurrent use.
-type awsLogin struct {
+// awsMechanism implements the AWS_MSK_IAM mechanism. It is safe for concurrent use.
+type awsMechanism struct {
 	settings AWS
 	timeout  time.Duration
 
@@ -64,10 +64,10 @@ type awsLogin struct {
 }
 
 // Name implements [sasl.Mechanism].
-func (*awsLogin) Name() string { return AWSIAM.OnTheWire() }
+func (*awsMechanism) Name() string { return AWSIAM.OnTheWire() }
 
 // Authenticate returns the signed payload for one broker.
-func (l *awsLogin) Authenticate(ctx context.Context, address string) (sasl.Session, []byte, error) {
+func (l *awsMechanism) Authenticate(ctx context.Context, address string) (sasl.Session, []byte, error) {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
 		return nil, nil, err
@@ -76,8 +76,8 @@ func (l *awsLogin) Authenticate(ctx context.Context, address string) (sasl.Sessi
 	ctx, cancel := context.WithTimeout(ctx, l.timeout)
 	defer cancel()
 
-	told := regionOf(host)
-	keys, region, err := l.retrieve(ctx, told)
+	hostRegion := regionOf(host)
+	keys, region, err := l.retrieve(ctx, hostRegion)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -86,17 +86,17 @@ func (l *awsLogin) Authenticate(ctx context.Context, address string) (sasl.Sessi
 			"the region is not known. Set sasl.aws.region or AWS_REGION: the name %q does not contain it", host)}
 	}
 
-	payload, err := signLogin(ctx, keys, host, region)
+	payload, err := signPayload(ctx, keys, host, region)
 	return awsSession{}, payload, err
 }
 
 // retrieve returns credentials and the region to sign for.
-func (l *awsLogin) retrieve(ctx context.Context, told string) (aws.Credentials, string, error) {
+func (l *awsMechanism) retrieve(ctx context.Context, hostRegion string) (aws.Credentials, string, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 
 	if l.credentials == nil {
-		if err := l.load(ctx, told); err != nil {
+		if err := l.load(ctx, hostRegion); err != nil {
 			return aws.Credentials{}, "", awsFailed(err)
 		}
 	}
@@ -106,11 +106,11 @@ func (l *awsLogin) retrieve(ctx context.Context, told string) (aws.Credentials, 
 		return aws.Credentials{}, "", awsFailed(err)
 	}
 
-	return keys, cmp.Or(l.settings.Region, told, l.region), nil
+	return keys, cmp.Or(l.settings.Region, hostRegion, l.region), nil
 }
 
 // load builds the credential chain.
-func (l *awsLogin) load(ctx context.Context, told string) error {
+func (l *awsMechanism) load(ctx context.Context, hostRegion string) error {
 	s := l.settings
 
 	// The SDK would skip an unreadable file and continue with a different identity.
@@ -123,7 +123,7 @@ func (l *awsLogin) load(ctx context.Context, told string) error {
 	// The SDK's log is discarded, because its errors are returned.
 	options := []func(*config.LoadOptions) error{
 		config.WithLogger(logging.Nop{}),
-		config.WithDefaultRegion(told), // for requests to STS
+		config.WithDefaultRegion(hostRegion), // for requests to STS
 	}
 
 	if s.Profile != "" {
@@ -187,9 +187,9 @@ func awsFailed(err error) error {
 // emptyPayload is the SHA-256 hash of the empty string.
 const emptyPayload = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855"
 
-// signLogin returns the query parameters of a presigned request as a JSON object (README of aws-msk-iam-auth,
+// signPayload returns the query parameters of a presigned request as a JSON object (README of aws-msk-iam-auth,
 // "Authentication payload"). franz-go's AWS mechanism is not used because it accepts no configured region.
-func signLogin(ctx context.Context, keys aws.Credentials, host, region string) ([]byte, error) {
+func signPayload(ctx context.Context, keys aws.Credentials, host, region string) ([]byte, error) {
 	query := url.Values{"Action": {"kafka-cluster:Connect"}, "X-Amz-Expires": {"900"}}
 	unsigned := url.URL{Scheme: "kafka", Host: host, Path: "/", RawQuery: query.Encode()}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, unsigned.String(), nil)
@@ -219,8 +219,8 @@ func signLogin(ctx context.Context, keys aws.Credentials, host, region string) (
 type awsSession struct{}
 
 // Challenge accepts any non-empty response.
-func (awsSession) Challenge(answer []byte) (bool, []byte, error) {
-	if len(answer) == 0 {
+func (awsSession) Challenge(response []byte) (bool, []byte, error) {
+	if len(response) == 0 {
 		return false, nil, errors.New("the broker sent an empty IAM authentication response")
 	}
 	return true, nil, nil

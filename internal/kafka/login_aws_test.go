@@ -23,10 +23,10 @@ import (
 	"time"
 )
 
-// verifyLogin verifies a payload independently of the signing code. It follows "Create a signed AWS API request" in the
-// IAM User Guide (Signature Version 4, with the signature in the query) and the payload format in the README of
+// verifyPayload verifies a payload independently of the signing code. It follows "Create a signed AWS API request" in
+// the IAM User Guide (Signature Version 4, with the signature in the query) and the payload format in the README of
 // aws-msk-iam-auth.
-func verifyLogin(payload []byte, secret, region string, now time.Time) (accessKey string, err error) {
+func verifyPayload(payload []byte, secret, region string, now time.Time) (accessKey string, err error) {
 	fields := map[string]string{}
 	if err := json.Unmarshal(payload, &fields); err != nil {
 		return "", err
@@ -101,8 +101,8 @@ func uriEncode(text string) string {
 	return out.String()
 }
 
-// quietAWS isolates a test from the machine's AWS credentials.
-func quietAWS(t *testing.T) {
+// isolateAWS isolates a test from the machine's AWS credentials.
+func isolateAWS(t *testing.T) {
 	t.Helper()
 	for _, name := range []string{
 		"AWS_REGION", "AWS_DEFAULT_REGION", "AWS_PROFILE", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY",
@@ -117,8 +117,8 @@ func quietAWS(t *testing.T) {
 }
 
 // The signature must follow the published algorithm for the current time, region and broker.
-func TestAWSLogin_IsSignedAsPublished(t *testing.T) {
-	quietAWS(t)
+func TestAWSMechanism_UsesSignatureVersion4(t *testing.T) {
+	isolateAWS(t)
 	const accessKey, secret = "AKIDEXAMPLE", "wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY"
 	const session = "session/token+with=signs"
 	const serverless = "boot-a1.c1.kafka-serverless.us-gov-west-1.amazonaws.com:9098"
@@ -130,7 +130,7 @@ func TestAWSLogin_IsSignedAsPublished(t *testing.T) {
 	} {
 		t.Run(one.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				login := &awsLogin{settings: AWS{
+				login := &awsMechanism{settings: AWS{
 					Region: one.setting, AccessKey: accessKey,
 					SecretKey: NewSecret(secret), SessionToken: NewSecret(one.token),
 				}, timeout: time.Minute}
@@ -139,14 +139,14 @@ func TestAWSLogin_IsSignedAsPublished(t *testing.T) {
 					if err != nil {
 						t.Fatal(err)
 					}
-					got, err := verifyLogin(payload, secret, one.signed, time.Now())
+					got, err := verifyPayload(payload, secret, one.signed, time.Now())
 					if err != nil || got != accessKey {
 						t.Errorf("%q, %v\n%s", got, err, payload)
 					}
 					if strings.Contains(string(payload), secret) {
 						t.Error("the payload holds the secret key")
 					}
-					if _, err := verifyLogin(payload, secret+"x", one.signed, time.Now()); err == nil {
+					if _, err := verifyPayload(payload, secret+"x", one.signed, time.Now()); err == nil {
 						t.Error("the verifier believes anything")
 					}
 					time.Sleep(time.Hour) // advances the fake clock, so the next payload needs a new signature
@@ -184,8 +184,8 @@ func stsServer(t *testing.T, right func(url.Values) bool) {
 	t.Setenv("AWS_ENDPOINT_URL_STS", server.URL)
 }
 
-func TestAWSLogin_EveryIdentity(t *testing.T) {
-	quietAWS(t)
+func TestAWSMechanism_SupportsAllCredentialSources(t *testing.T) {
+	isolateAWS(t)
 	const role = "arn:aws:iam::123456789012:role/topics"
 	file := filepath.Join(t.TempDir(), "token")
 	if err := os.WriteFile(file, []byte("the-web-identity"), 0o600); err != nil {
@@ -235,7 +235,7 @@ func TestAWSLogin_EveryIdentity(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 			defer cancel()
 
-			login := &awsLogin{settings: one.settings, timeout: 10 * time.Second}
+			login := &awsMechanism{settings: one.settings, timeout: 10 * time.Second}
 			address := "kafka.example:9098"
 			if one.settings.SharedConfigFiles != nil {
 				address = "b-1.x.c2.kafka.eu-west-1.amazonaws.com:9098" // the only source of the region
@@ -262,7 +262,7 @@ func TestAWSLogin_EveryIdentity(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if got, err := verifyLogin(payload, one.secret, "eu-west-1", signed); err != nil || got != one.key {
+			if got, err := verifyPayload(payload, one.secret, "eu-west-1", signed); err != nil || got != one.key {
 				t.Errorf("%q, %v", got, err)
 			}
 		})

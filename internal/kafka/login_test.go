@@ -43,7 +43,7 @@ func answering(code int, contentType, body string) http.HandlerFunc {
 
 // The error names the endpoint and its response, arrives within the step timeout, and contains no secret. Redirects are
 // not followed, to protect the client secret.
-func TestTokenEndpoint_WhatGivesNoTokenIsDescribed(t *testing.T) {
+func TestTokenEndpoint_ReportsFailures(t *testing.T) {
 	const json = "application/json"
 	const refusal = `{"error":"invalid_client","error_description":"not ` + clientSecret + `"}`
 	other, stolen := endpoint(t, answering(200, json, `{"access_token":"stolen"}`))
@@ -82,7 +82,7 @@ func TestTokenEndpoint_WhatGivesNoTokenIsDescribed(t *testing.T) {
 }
 
 // A token without a stated lifetime is used only once.
-func TestTokenEndpoint_TokensAreKeptAsLongAsTheyAreGood(t *testing.T) {
+func TestTokenEndpoint_CachesTokensUntilExpiry(t *testing.T) {
 	// A token that is about to expire is not reused.
 	for expires, want := range map[string]int32{`,"expires_in":3600`: 1, "": 3, `,"expires_in":5`: 3} {
 		source, asked := endpoint(t, answering(200, "application/json",
@@ -99,7 +99,7 @@ func TestTokenEndpoint_TokensAreKeptAsLongAsTheyAreGood(t *testing.T) {
 }
 
 // Rereading the file allows token rotation. Surrounding whitespace is ignored.
-func TestTokenFile_IsReadAnew(t *testing.T) {
+func TestTokenFile_IsReread(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "token")
 	source := &tokenSource{settings: OAuth{TokenFile: file}}
 	for content, want := range map[string]string{"first\n": "first", "second": "second", " \n": ""} {
@@ -112,7 +112,7 @@ func TestTokenFile_IsReadAnew(t *testing.T) {
 	}
 }
 
-func TestParseMechanism_TakesEverySpellingInUse(t *testing.T) {
+func TestParseMechanism_AcceptsCommonSpellings(t *testing.T) {
 	for text, want := range map[string]Mechanism{
 		"PLAIN": Plain, "SCRAM-SHA-256": ScramSHA256, "scram-sha512": ScramSHA512, "OAuthBearer": OAuthBearer,
 		"AWS_MSK_IAM": AWSIAM, "aws-iam": AWSIAM, "gssapi": "",

@@ -88,7 +88,7 @@ func TestPlace_MovesAsLittleAsPossible(t *testing.T) {
 
 // In a cluster that grew from one broker to three, all partitions are on the first. An increase spreads the replicas,
 // and also the leaders, which moves no data.
-func TestPlace_SpreadsWhatASingleBrokerHeld(t *testing.T) {
+func TestPlace_SpreadsPartitionsOfSingleBroker(t *testing.T) {
 	brokers := []Broker{{ID: 1}, {ID: 2}, {ID: 3}}
 	partitions := slices.Repeat([]Assignment{{Replicas: []int64{1}, InSync: []int64{1}, Leader: 1}}, 6)
 	for factor := 2; factor <= 3; factor++ {
@@ -100,7 +100,7 @@ func TestPlace_SpreadsWhatASingleBrokerHeld(t *testing.T) {
 
 // Offline and out-of-sync replicas are removed first, even the preferred leader. The current leader stays unless rack
 // awareness requires otherwise.
-func TestPlace_DropsWhatIsNotInSyncAndKeepsTheLeader(t *testing.T) {
+func TestPlace_RemovesOutOfSyncReplicasAndKeepsLeader(t *testing.T) {
 	brokers := []Broker{{ID: 1, Rack: "a"}, {ID: 2, Rack: "b"}, {ID: 3, Rack: "b"}}
 	for _, c := range []struct {
 		law              string

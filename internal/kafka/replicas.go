@@ -125,8 +125,8 @@ func (c *Client) brokersFor(ctx context.Context, name string, factor int64) (bro
 			return unlessRefused(err)
 		}
 
-		if there := int64(len(brokers)); there < factor {
-			missing := &BrokersError{Topic: name, Wanted: factor, Brokers: there}
+		if live := int64(len(brokers)); live < factor {
+			missing := &BrokersError{Topic: name, Wanted: factor, Brokers: live}
 			if c.hadBrokers(factor) {
 				return passing(missing)
 			}
@@ -141,18 +141,18 @@ func (c *Client) brokersFor(ctx context.Context, name string, factor int64) (bro
 // awaitReplicas waits until every partition's replica count satisfies a condition. Brokers lag only briefly behind the
 // controller, so the limit is the request timeout.
 func (c *Client) awaitReplicas(
-	ctx context.Context, name string, isRight func(replicas int) bool,
+	ctx context.Context, name string, accept func(replicas int) bool,
 ) (topic Topic, err error) {
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
 	defer cancel()
 
 	err = c.retry(ctx, func() error {
-		if topic, err = c.lookupWhole(ctx, name); err != nil {
+		if topic, err = c.lookupComplete(ctx, name); err != nil {
 			return unlessRefused(err)
 		}
 
 		for _, partition := range topic.Assignments {
-			if !isRight(len(partition.Replicas)) {
+			if !accept(len(partition.Replicas)) {
 				return passing(fmt.Errorf("partition %d has replicas %v and is not being reassigned",
 					partition.Partition, partition.Replicas))
 			}
@@ -338,12 +338,12 @@ func place(partitions []Assignment, brokers []Broker, factor int) [][]int64 {
 	for _, partition := range partitions {
 		list := slices.Clone(partition.Replicas)
 		for len(list) < factor {
-			list = append(list, p.newcomer(list))
+			list = append(list, p.pickNew(list))
 			p.load[list[len(list)-1]]++
 		}
 
 		for len(list) > factor {
-			leaver := p.leaver(partition, list)
+			leaver := p.pickSurplus(partition, list)
 			list = slices.DeleteFunc(list, func(id int64) bool { return id == leaver })
 			p.load[leaver]--
 		}
@@ -365,9 +365,9 @@ type placement struct {
 	leads   map[int64]int // preferred leaders
 }
 
-// newcomer picks the broker for an additional replica. It prefers the partition's least used rack, then the broker with
+// pickNew picks the broker for an additional replica. It prefers the partition's least used rack, then the broker with
 // the fewest replicas, then the next broker after the partition's first replica, which varies between topics.
-func (p *placement) newcomer(list []int64) int64 {
+func (p *placement) pickNew(list []int64) int64 {
 	start := 0
 	if len(list) > 0 {
 		start = slices.Index(p.brokers, list[0])
@@ -379,9 +379,9 @@ func (p *placement) newcomer(list []int64) int64 {
 	})
 }
 
-// leaver picks the replica to remove. It prefers one that is offline or out of sync, then the partition's most used
-// rack, then a follower, then the broker with the most replicas.
-func (p *placement) leaver(partition Assignment, list []int64) int64 {
+// pickSurplus picks the replica to remove. It prefers one that is offline or out of sync, then the partition's most
+// used rack, then a follower, then the broker with the most replicas.
+func (p *placement) pickSurplus(partition Assignment, list []int64) int64 {
 	stays := func(yes bool) int {
 		if yes {
 			return 1

@@ -32,7 +32,7 @@ func replicas(moves *kafkatest.FakeMoves) [][]int32 {
 }
 
 // An increase keeps the existing replicas, a decrease removes some, and an unchanged factor sends nothing.
-func TestSetReplicationFactor_MovesAndWaits(t *testing.T) {
+func TestSetReplicationFactor_ReassignsAndWaits(t *testing.T) {
 	fake, moves := movable(t)
 	client := connect(t, fake, 10*time.Second)
 	ctx := deadline(t, 30*time.Second)
@@ -81,7 +81,7 @@ func TestSetReplicationFactor_IncludesPartitionsJustAdded(t *testing.T) {
 
 // A running reassignment to the requested factor is joined, and only the remaining partitions are started. A
 // reassignment to a different factor is left alone.
-func TestSetReplicationFactor_JoinsItsOwnAndLeavesOthersAlone(t *testing.T) {
+func TestSetReplicationFactor_JoinsOnlyMatchingReassignment(t *testing.T) {
 	fake, moves := movable(t)
 	client := connect(t, fake, 10*time.Second)
 	ctx := deadline(t, 30*time.Second)
@@ -116,7 +116,7 @@ func TestSetReplicationFactor_JoinsItsOwnAndLeavesOthersAlone(t *testing.T) {
 }
 
 // Both a timeout and a canceled reassignment are reported.
-func TestSetReplicationFactor_SaysThatItHasNotEnded(t *testing.T) {
+func TestSetReplicationFactor_ReportsUnfinishedReassignment(t *testing.T) {
 	t.Parallel()
 	for name, prepare := range map[string]func(moves *kafkatest.FakeMoves){
 		"deadline":              func(moves *kafkatest.FakeMoves) { moves.Last(-1) },

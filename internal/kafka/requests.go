@@ -17,12 +17,12 @@ import (
 // answerTo sends a request and returns the typed response and the name of the responding broker.
 func answerTo[Response kmsg.Response](ctx context.Context, c *Client, request kmsg.Request) (Response, string, error) {
 	var none Response
-	answer, broker, err := c.send(ctx, request)
+	result, broker, err := c.send(ctx, request)
 	if err != nil {
 		return none, "", err
 	}
 
-	response, ok := answer.(Response)
+	response, ok := result.(Response)
 	if !ok {
 		return none, "", anotherKind(request)
 	}
@@ -42,15 +42,15 @@ func (c *Client) timeoutMillis() int32 {
 }
 
 // sendCreate sends CreateTopics for one topic, and returns the topic as the response describes it (KIP-525).
-func (c *Client) sendCreate(ctx context.Context, asked NewTopic, validateOnly bool) (Topic, error) {
+func (c *Client) sendCreate(ctx context.Context, spec NewTopic, validateOnly bool) (Topic, error) {
 	request := kmsg.NewPtrCreateTopicsRequest()
 	request.TimeoutMillis, request.ValidateOnly = c.timeoutMillis(), validateOnly
 	topic := kmsg.NewCreateTopicsRequestTopic()
-	topic.Topic = asked.Name
-	topic.NumPartitions, topic.ReplicationFactor = int32(asked.Partitions), int16(asked.ReplicationFactor)
-	for _, key := range asked.Settings.Keys() {
+	topic.Topic = spec.Name
+	topic.NumPartitions, topic.ReplicationFactor = int32(spec.Partitions), int16(spec.ReplicationFactor)
+	for _, key := range spec.Settings.Keys() {
 		config := kmsg.NewCreateTopicsRequestTopicConfig()
-		config.Name, config.Value = key, kmsg.StringPtr(asked.Settings[key])
+		config.Name, config.Value = key, kmsg.StringPtr(spec.Settings[key])
 		topic.Configs = append(topic.Configs, config)
 	}
 
@@ -65,18 +65,18 @@ func (c *Client) sendCreate(ctx context.Context, asked NewTopic, validateOnly bo
 
 	part := response.Topics[0]
 	created := Topic{
-		Name: asked.Name, ID: topicID(part.TopicID), Entries: entriesFromCreate(part.Configs),
-		Partitions: asked.Partitions, ReplicationFactor: asked.ReplicationFactor,
+		Name: spec.Name, ID: topicID(part.TopicID), Entries: entriesFromCreate(part.Configs),
+		Partitions: spec.Partitions, ReplicationFactor: spec.ReplicationFactor,
 	}
 
 	if part.NumPartitions > 0 { // version 5 and later
 		created.Partitions, created.ReplicationFactor = int64(part.NumPartitions), int64(part.ReplicationFactor)
 	}
 	if validateOnly && part.ErrorCode == 0 { // the principal may be unable to read the new topic's settings
-		return created, newError("DescribeConfigs", asked.Name, part.ConfigErrorCode, nil, broker)
+		return created, newError("DescribeConfigs", spec.Name, part.ConfigErrorCode, nil, broker)
 	}
 
-	return created, newError("CreateTopics", asked.Name, part.ErrorCode, part.ErrorMessage, broker)
+	return created, newError("CreateTopics", spec.Name, part.ErrorCode, part.ErrorMessage, broker)
 }
 
 // sendPartitions sends CreatePartitions for one topic.

@@ -20,7 +20,7 @@ import (
 // parallelism of ten. Nothing may fail, and no topic may be mistaken for someone else's.
 func TestRealClient_SurvivesARollingRestart(t *testing.T) {
 	cluster := kafkatest.StartSeparate(t, kafkatest.RealOptions{Nodes: 3})
-	cluster.AwaitWhole(t.Context(), t)
+	cluster.AwaitHealthy(t.Context(), t)
 	client := over(t, 30*time.Second, nil, strings.Split(cluster.Bootstrap(), ",")...)
 	if _, err := client.Snapshot(deadline(t, time.Minute)); err != nil {
 		t.Fatal(err)
@@ -40,7 +40,7 @@ func TestRealClient_SurvivesARollingRestart(t *testing.T) {
 			if err := node.Start(); err != nil {
 				t.Error(err)
 			}
-			cluster.AwaitWhole(t.Context(), t)
+			cluster.AwaitHealthy(t.Context(), t)
 		}
 	}()
 

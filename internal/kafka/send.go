@@ -20,71 +20,72 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// opening is the initial connection to the cluster, which all requests share.
-type opening struct {
+// bootstrap is the initial connection to the cluster, which all requests share.
+type bootstrap struct {
 	once sync.Once
 	done chan struct{}
 	// failed is the reason why no server responded. It is set before done is closed.
 	failed error
 }
 
-// open finds a responsive bootstrap server, waiting for a cluster that is still starting. It leaves a tenth of the
-// request timeout for reporting a failure.
-func (c *Client) open() {
-	defer close(c.opening.done)
+// runBootstrap finds a responsive bootstrap server, waiting for a cluster that is still starting. It leaves a tenth of
+// the request timeout for reporting a failure.
+func (c *Client) runBootstrap() {
+	defer close(c.bootstrap.done)
 
 	ctx, cancel := context.WithTimeout(c.kgo.Context(), c.config.RequestTimeout/10*9)
 	defer cancel()
 
 	began := time.Now()
-	c.opening.failed = c.retry(ctx, func() error {
-		failed := c.race(ctx)
+	c.bootstrap.failed = c.retry(ctx, func() error {
+		failed := c.raceSeeds(ctx)
 		if failed == nil {
 			return nil
 		}
-		if c.outOfPatience(failed, began) {
+		if c.retriesExhausted(failed, began) {
 			return failed
 		}
 		return passing(failed)
 	})
 }
 
-// outOfPatience reports whether the retry period for a failure is over.
-func (c *Client) outOfPatience(failed *ConnectError, began time.Time) bool {
-	return time.Since(began) >= c.config.RequestTimeout/100*time.Duration(failed.patience)
+// retriesExhausted reports whether the retry period for a failure is over.
+func (c *Client) retriesExhausted(failed *ConnectError, began time.Time) bool {
+	return time.Since(began) >= c.config.RequestTimeout/100*time.Duration(failed.retryPercent)
 }
 
-// race contacts all bootstrap servers concurrently and keeps the first that responds. The client library would try them
-// in turn and keep returning to one that hangs. If all fail, it returns a permanent failure if there is one, or else
-// the failure with the longest retry period.
-func (c *Client) race(ctx context.Context) *ConnectError {
+// raceSeeds contacts all bootstrap servers concurrently and keeps the first that responds. The client library would try
+// them in turn and keep returning to one that hangs. If all fail, it returns a permanent failure if there is one, or
+// else the failure with the longest retry period.
+func (c *Client) raceSeeds(ctx context.Context) *ConnectError {
 	ctx, cancel := context.WithTimeout(ctx, c.config.RequestTimeout/2)
 	defer cancel()
 
-	type answer struct {
+	type response struct {
 		server string
 		err    error
 	}
 
 	servers := c.kgo.SeedBrokers() // in configuration order
-	answers := make(chan answer, len(servers))
+	responses := make(chan response, len(servers))
 	for i, server := range servers {
 		go func() {
 			_, err := server.Request(ctx, onlyBrokers()) // unlike ApiVersions, this requires authentication
-			answers <- answer{c.config.Servers[i], err}
+			responses <- response{c.config.Servers[i], err}
 		}()
 	}
 
 	var worst *ConnectError
 	for range servers {
-		answer := <-answers
-		if answer.err == nil {
-			_ = c.kgo.UpdateSeedBrokers(answer.server) // the library has already accepted this address
+		response := <-responses
+		if response.err == nil {
+			_ = c.kgo.UpdateSeedBrokers(response.server) // the library has already accepted this address
 			return nil
 		}
 
-		failed := c.connectError(answer.server, answer.err)
-		if worst == nil || failed.patience == 0 || worst.patience > 0 && failed.patience > worst.patience {
+		failed := c.connectError(response.server, response.err)
+		if worst == nil || failed.retryPercent == 0 ||
+			worst.retryPercent > 0 && failed.retryPercent > worst.retryPercent {
 			worst = failed
 		}
 	}
@@ -99,12 +100,12 @@ func onlyBrokers() *kmsg.MetadataRequest {
 	return request
 }
 
-// opened starts the initial connection if necessary and waits for it.
-func (c *Client) opened(ctx context.Context) error {
-	c.opening.once.Do(func() { go c.open() })
+// awaitBootstrap starts the initial connection if necessary and waits for it.
+func (c *Client) awaitBootstrap(ctx context.Context) error {
+	c.bootstrap.once.Do(func() { go c.runBootstrap() })
 	select {
-	case <-c.opening.done:
-		return c.opening.failed
+	case <-c.bootstrap.done:
+		return c.bootstrap.failed
 	case <-ctx.Done():
 		return ctx.Err()
 	}
@@ -114,7 +115,7 @@ func (c *Client) opened(ctx context.Context) error {
 // third of the request timeout, which leaves time to fail over.
 func (c *Client) send(ctx context.Context, request kmsg.Request) (kmsg.Response, string, error) {
 	name := kmsg.NameForKey(request.Key())
-	if err := c.opened(ctx); err != nil {
+	if err := c.awaitBootstrap(ctx); err != nil {
 		if ctx.Err() != nil {
 			return nil, "", fmt.Errorf("%s was not sent: %w", name, ctx.Err())
 		}
@@ -147,11 +148,11 @@ func (c *Client) send(ctx context.Context, request kmsg.Request) (kmsg.Response,
 		}
 
 		var connect *ConnectError // until a broker has been reached, give up as early as when bootstrapping
-		hopeless := !c.failure.reached.Load() && errors.As(failed, &connect) && c.outOfPatience(connect, began)
-		if hopeless || isFinalFailure(failed) {
+		exhausted := !c.failure.reached.Load() && errors.As(failed, &connect) && c.retriesExhausted(connect, began)
+		if exhausted || isFinalFailure(failed) {
 			return failed
 		}
-		c.learn(all)
+		c.refreshSeeds(all)
 		return passing(failed)
 	})
 
@@ -164,9 +165,9 @@ type seeds struct {
 	current []string
 }
 
-// learn replaces the seed brokers with the live brokers. That cancels requests to the old seeds, so it is done only if
-// the list has changed.
-func (c *Client) learn(ctx context.Context) {
+// refreshSeeds replaces the seed brokers with the live brokers. That cancels requests to the old seeds, so it is done
+// only if the list has changed.
+func (c *Client) refreshSeeds(ctx context.Context) {
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout/6)
 	defer cancel()
 
@@ -203,8 +204,8 @@ func (t *throttles) OnBrokerThrottle(_ kgo.BrokerMetadata, interval time.Duratio
 	}
 }
 
-// pass blocks until throttling ends. It returns false if ctx ends first.
-func (t *throttles) pass(ctx context.Context) bool {
+// wait blocks until throttling ends. It returns false if ctx ends first.
+func (t *throttles) wait(ctx context.Context) bool {
 	select {
 	case <-time.After(time.Until(time.UnixMilli(t.until.Load()))):
 		return true
@@ -237,7 +238,7 @@ func addressOf(host string, port int32) string {
 // isFinalFailure reports whether neither a retry nor another broker can help, as with wrong credentials.
 func isFinalFailure(err error) bool {
 	var failed *ConnectError
-	return errors.Is(err, kgo.ErrClientClosed) || errors.As(err, &failed) && failed.patience == 0
+	return errors.Is(err, kgo.ErrClientClosed) || errors.As(err, &failed) && failed.retryPercent == 0
 }
 
 // The initial and the maximum backoff between attempts.
@@ -246,13 +247,13 @@ const (
 	longestPause = time.Second
 )
 
-// passingError marks an error as retriable.
-type passingError struct{ error }
+// retriableError marks an error as retriable.
+type retriableError struct{ error }
 
-func (e passingError) Unwrap() error { return e.error }
+func (e retriableError) Unwrap() error { return e.error }
 
 // passing marks an error as retriable for [Client.retry].
-func passing(err error) error { return passingError{err} }
+func passing(err error) error { return retriableError{err} }
 
 // gaveUpError wraps the last error and the context's error. It prints only the former, which is more informative.
 type gaveUpError struct{ last, cause error }
@@ -262,8 +263,8 @@ func (e *gaveUpError) Unwrap() []error { return []error{e.last, e.cause} }
 
 // unlessRefused marks an error as retriable, unless it is a permanent failure or a cancellation.
 func unlessRefused(err error) error {
-	var answer *Error
-	if err == nil || isCancelled(err) || errors.As(err, &answer) && !isRetriable(err) || isFinalFailure(err) {
+	var response *Error
+	if err == nil || isCancelled(err) || errors.As(err, &response) && !isRetriable(err) || isFinalFailure(err) {
 		return err
 	}
 	return passing(err)
@@ -273,8 +274,8 @@ func unlessRefused(err error) error {
 func (c *Client) retry(ctx context.Context, try func() error) error {
 	for pause := firstPause; ; pause = min(2*pause, longestPause) {
 		err := try()
-		var passes passingError
-		if !errors.As(err, &passes) {
+		var marked retriableError
+		if !errors.As(err, &marked) {
 			return err
 		}
 
@@ -284,7 +285,7 @@ func (c *Client) retry(ctx context.Context, try func() error) error {
 		case <-ctx.Done():
 		}
 		if ctx.Err() != nil {
-			return &gaveUpError{last: passes.error, cause: context.Cause(ctx)}
+			return &gaveUpError{last: marked.error, cause: context.Cause(ctx)}
 		}
 	}
 }

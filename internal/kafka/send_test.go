@@ -37,7 +37,7 @@ func over(t *testing.T, timeout time.Duration, network dial, servers ...string) 
 var refusal = &net.OpError{Op: "dial", Net: "tcp", Err: os.NewSyscallError("connect", syscall.ECONNREFUSED)}
 
 // A starting cluster first refuses connections, then closes them, and finally serves. All callers share one wait.
-func TestClient_WaitsForAClusterThatStarts(t *testing.T) {
+func TestClient_WaitsForStartingCluster(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	var dials atomic.Int32
 	client := over(t, 20*time.Second, func(ctx context.Context, network, address string) (net.Conn, error) {
@@ -63,7 +63,7 @@ func TestClient_WaitsForAClusterThatStarts(t *testing.T) {
 }
 
 // After the bootstrap has failed, later callers get the same error immediately. Only a cancellation is not cached.
-func TestClient_GivesUpOnceForTheRun(t *testing.T) {
+func TestClient_CachesBootstrapFailure(t *testing.T) {
 	var dials atomic.Int32
 	client := over(t, 2*time.Second, func(context.Context, string, string) (net.Conn, error) {
 		dials.Add(1)
@@ -94,7 +94,7 @@ func TestClient_GivesUpOnceForTheRun(t *testing.T) {
 
 // Some bootstrap servers may accept connections without responding, or be behind a network that drops packets. They
 // must not delay finding one that works.
-func TestClient_ServersThatHangCostNothing(t *testing.T) {
+func TestClient_SkipsHangingBootstrapServers(t *testing.T) {
 	for name, hang := range map[string]func(ctx context.Context) (net.Conn, error){
 		"silent": func(context.Context) (net.Conn, error) {
 			ours, theirs := net.Pipe()
@@ -124,12 +124,12 @@ func TestClient_ServersThatHangCostNothing(t *testing.T) {
 }
 
 // A broker that never responds costs one attempt, not the whole request timeout.
-func TestClient_ASilentBrokerLeavesTimeForAnother(t *testing.T) {
+func TestClient_FailsOverFromUnresponsiveBroker(t *testing.T) {
 	t.Parallel()
 	const timeout = 6 * time.Second
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	client := opened(t, fake, timeout)
-	for _, write := range lifeOfWrites(deadline(t, time.Minute), client) {
+	for _, write := range allWrites(deadline(t, time.Minute), client) {
 		remove := fake.Disturb(t, kafkatest.Disturbance{
 			Request: write.request, Writes: true, How: kafkatest.Delay, By: 10 * time.Second, Times: 1,
 		})
@@ -148,8 +148,8 @@ type write struct {
 	call    func() error
 }
 
-// lifeOfWrites returns one write of each kind, in a valid order.
-func lifeOfWrites(ctx context.Context, client *kafka.Client) []write {
+// allWrites returns one write of each kind, in a valid order.
+func allWrites(ctx context.Context, client *kafka.Client) []write {
 	return []write{
 		{"CreateTopics", func() error { _, err := client.Create(ctx, asked("t")); return err }},
 		{"CreatePartitions", func() error { return client.SetPartitions(ctx, "t", 5) }},
@@ -162,7 +162,7 @@ func lifeOfWrites(ctx context.Context, client *kafka.Client) []write {
 
 // A request on an abandoned connection must not be executed after later requests. The reset clears the broker's
 // buffers.
-func TestClient_ResetsWhatItGivesUp(t *testing.T) {
+func TestClient_ResetsAbandonedConnections(t *testing.T) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)

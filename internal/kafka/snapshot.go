@@ -103,18 +103,18 @@ func (c *Client) Read(ctx context.Context) (*Snapshot, error) {
 	request := kmsg.NewPtrMetadataRequest()
 	request.Topics = nil // all topics
 	request.IncludeTopicAuthorizedOperations = true
-	answer, name, err := c.metadata(ctx, request)
+	response, name, err := c.metadata(ctx, request)
 	if err != nil {
 		return nil, err
 	}
 
 	snapshot := &Snapshot{Topics: map[string]Topic{}, Unreadable: map[string]error{}}
-	if answer.ClusterID != nil {
-		snapshot.ClusterID = *answer.ClusterID
+	if response.ClusterID != nil {
+		snapshot.ClusterID = *response.ClusterID
 	}
 
-	snapshot.Brokers = brokersFromMetadata(answer)
-	for _, topic := range answer.Topics {
+	snapshot.Brokers = brokersFromMetadata(response)
+	for _, topic := range response.Topics {
 		read := topicFromMetadata(topic)
 		if err := newError("Metadata", read.Name, topic.ErrorCode, nil, name); err != nil {
 			if !IsUnknownTopic(err) {
@@ -125,7 +125,7 @@ func (c *Client) Read(ctx context.Context) (*Snapshot, error) {
 		snapshot.Topics[read.Name] = read
 	}
 
-	if snapshot.ReadOnly, err = c.readsOnly(ctx, snapshot.Topics); err != nil {
+	if snapshot.ReadOnly, err = c.isReadOnly(ctx, snapshot.Topics); err != nil {
 		return nil, err
 	}
 
@@ -137,7 +137,7 @@ func (c *Client) Read(ctx context.Context) (*Snapshot, error) {
 		return nil, err
 	}
 
-	snapshot.Declared = snapshot.declare()
+	snapshot.Declared = snapshot.declaredSettings()
 	return snapshot, nil
 }
 
@@ -225,9 +225,9 @@ func (c *Client) mayDescribe(ctx context.Context, name string) error {
 }
 
 // brokersFromMetadata returns the live brokers, sorted by ID.
-func brokersFromMetadata(answer *kmsg.MetadataResponse) []Broker {
+func brokersFromMetadata(response *kmsg.MetadataResponse) []Broker {
 	var brokers []Broker
-	for _, broker := range answer.Brokers {
+	for _, broker := range response.Brokers {
 		b := Broker{ID: int64(broker.NodeID)}
 		if broker.Rack != nil {
 			b.Rack = *broker.Rack
@@ -241,11 +241,11 @@ func brokersFromMetadata(answer *kmsg.MetadataResponse) []Broker {
 
 // liveBrokers reads the current brokers.
 func (c *Client) liveBrokers(ctx context.Context) ([]Broker, error) {
-	answer, _, err := c.metadata(ctx, onlyBrokers())
+	response, _, err := c.metadata(ctx, onlyBrokers())
 	if err != nil {
 		return nil, err
 	}
-	return brokersFromMetadata(answer), nil
+	return brokersFromMetadata(response), nil
 }
 
 // metadata sends a metadata request without automatic topic creation. It bypasses the client library's cache, because

@@ -75,7 +75,7 @@ func (t *TLS) config() (*tls.Config, error) {
 		return nil, err
 	}
 
-	certificate, err := tls.X509KeyPair(ownFirst(chain, key), key)
+	certificate, err := tls.X509KeyPair(leafFirst(chain, key), key)
 	if err != nil {
 		return nil, &FieldError{"certificate_pem", "and private_key_pem cannot be used together: " + err.Error()}
 	}
@@ -90,8 +90,8 @@ func (t *TLS) config() (*tls.Config, error) {
 	return config, nil
 }
 
-// ownFirst moves the key's certificate before its issuers, as TLS requires (RFC 8446, 4.4.2).
-func ownFirst(chain, key []byte) []byte {
+// leafFirst moves the key's certificate before its issuers, as TLS requires (RFC 8446, 4.4.2).
+func leafFirst(chain, key []byte) []byte {
 	var own, issuers []byte
 	for block, rest := pem.Decode(chain); block != nil; block, rest = pem.Decode(rest) {
 		one := pem.EncodeToMemory(block)
@@ -114,14 +114,14 @@ func (t *TLS) addAuthorities(pool *x509.CertPool) error {
 	return err
 }
 
-// frame matches a BEGIN or END marker, which must be on its own line.
-var frame = regexp.MustCompile(`\s*(-----(?:BEGIN|END) [A-Z0-9 ]+-----)\s*`)
+// pemMarker matches a BEGIN or END marker, which must be on its own line.
+var pemMarker = regexp.MustCompile(`\s*(-----(?:BEGIN|END) [A-Z0-9 ]+-----)\s*`)
 
 // tidyPEM repairs damage from editors, environment variables and heredocs: a byte order mark, UTF-16, indentation, and
 // line breaks that were escaped or replaced by spaces.
 func tidyPEM(text string) []byte {
 	text = strings.NewReplacer(`\r`, "", `\n`, "\n", "\x00", "").Replace(text) // PEM is ASCII
-	return []byte(frame.ReplaceAllString(text, "\n$1\n"))
+	return []byte(pemMarker.ReplaceAllString(text, "\n$1\n"))
 }
 
 // readPEM returns PEM content, treating any other string as a file path. Errors never quote the string, because it may

@@ -56,7 +56,7 @@ func must[T any](t *testing.T) func(value T, err error) T {
 }
 
 // Each format is tested with and without encryption.
-func TestTLS_ReadsEveryFormOfAKey(t *testing.T) {
+func TestTLS_ReadsAllKeyFormats(t *testing.T) {
 	const passphrase = "open sesame"
 	rsaKey := must[*rsa.PrivateKey](t)(rsa.GenerateKey(rand.Reader, 2048))
 	ecKey := must[*ecdsa.PrivateKey](t)(ecdsa.GenerateKey(elliptic.P256(), rand.Reader))
@@ -151,7 +151,7 @@ func TestTLS_ReadsContentAndFiles(t *testing.T) {
 }
 
 // Files, heredocs and environment variables each mangle PEM differently.
-func TestTLS_ReadsPEMAsPeopleHaveIt(t *testing.T) {
+func TestTLS_RepairsMangledPEM(t *testing.T) {
 	root := must[*rsa.PrivateKey](t)(rsa.GenerateKey(rand.Reader, 2048))
 	own := must[*rsa.PrivateKey](t)(rsa.GenerateKey(rand.Reader, 2048))
 	//nolint:staticcheck // its headers have to survive too
@@ -201,7 +201,7 @@ func TestTLS_ReadsPEMAsPeopleHaveIt(t *testing.T) {
 	}
 }
 
-func TestSecret_IsHiddenFromEveryPrinter(t *testing.T) {
+func TestSecret_IsNeverPrinted(t *testing.T) {
 	const text = "hunter2hunter2"
 	secret := NewSecret(text)
 	config := Config{TLS: &TLS{Key: secret, Passphrase: secret}, SASL: &SASL{

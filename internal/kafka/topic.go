@@ -95,17 +95,17 @@ func topicID(id [16]byte) string {
 	return base64.RawURLEncoding.EncodeToString(id[:])
 }
 
-func topicFromMetadata(answer kmsg.MetadataResponseTopic) Topic {
+func topicFromMetadata(response kmsg.MetadataResponseTopic) Topic {
 	topic := Topic{
-		ID: topicID(answer.TopicID), Internal: answer.IsInternal,
-		Partitions: int64(len(answer.Partitions)), Rights: rightsFrom(answer.AuthorizedOperations),
+		ID: topicID(response.TopicID), Internal: response.IsInternal,
+		Partitions: int64(len(response.Partitions)), Rights: rightsFrom(response.AuthorizedOperations),
 	}
 
-	if answer.Topic != nil {
-		topic.Name = *answer.Topic
+	if response.Topic != nil {
+		topic.Name = *response.Topic
 	}
 
-	for _, partition := range answer.Partitions {
+	for _, partition := range response.Partitions {
 		replicas := int64(len(partition.Replicas))
 		if replicas > 0 && (topic.ReplicationFactor == 0 || replicas < topic.ReplicationFactor) {
 			topic.ReplicationFactor = replicas
@@ -149,13 +149,13 @@ func entry(value *string, source kmsg.ConfigSource, readOnly, sensitive bool) En
 
 // entriesFromCreate converts the settings in a CreateTopics response (KIP-525). It returns nil if there are none, as
 // before Kafka 2.4, or if they lack a config source.
-func entriesFromCreate(answer []kmsg.CreateTopicsResponseTopicConfig) map[string]Entry {
-	if len(answer) == 0 {
+func entriesFromCreate(response []kmsg.CreateTopicsResponseTopicConfig) map[string]Entry {
+	if len(response) == 0 {
 		return nil
 	}
 
-	entries := make(map[string]Entry, len(answer))
-	for _, config := range answer {
+	entries := make(map[string]Entry, len(response))
+	for _, config := range response {
 		if config.Source <= 0 {
 			return nil
 		}
@@ -167,9 +167,9 @@ func entriesFromCreate(answer []kmsg.CreateTopicsResponseTopicConfig) map[string
 }
 
 // entriesFromDescribe converts the settings in a DescribeConfigs response.
-func entriesFromDescribe(answer []kmsg.DescribeConfigsResponseResourceConfig) map[string]Entry {
-	entries := make(map[string]Entry, len(answer))
-	for _, config := range answer {
+func entriesFromDescribe(response []kmsg.DescribeConfigsResponseResourceConfig) map[string]Entry {
+	entries := make(map[string]Entry, len(response))
+	for _, config := range response {
 		described := entry(config.Value, config.Source, config.ReadOnly, config.IsSensitive)
 		described.Type = declaredTypes[config.ConfigType]
 		entries[config.Name] = described
@@ -252,9 +252,9 @@ func (c *Client) MayDeleteAnyTopic(ctx context.Context) bool {
 	return allowed
 }
 
-// readsOnly reports whether the principal can neither modify a visible topic nor create topics, as is typical of
+// isReadOnly reports whether the principal can neither modify a visible topic nor create topics, as is typical of
 // plan-only credentials. It returns false if operations are not reported or no topic is visible.
-func (c *Client) readsOnly(ctx context.Context, topics map[string]Topic) (bool, error) {
+func (c *Client) isReadOnly(ctx context.Context, topics map[string]Topic) (bool, error) {
 	if len(topics) == 0 {
 		return false, nil
 	}
@@ -266,12 +266,12 @@ func (c *Client) readsOnly(ctx context.Context, topics map[string]Topic) (bool, 
 	}
 
 	// This request comes last because most principals can modify some topic.
-	rights, told, err := c.rightsOnCluster(ctx)
-	return told && !rights.Grants(OperationCreate), err
+	rights, reported, err := c.rightsOnCluster(ctx)
+	return reported && !rights.Grants(OperationCreate), err
 }
 
 // rightsOnCluster returns the principal's authorized operations on the cluster, and whether the broker reports them.
-func (c *Client) rightsOnCluster(ctx context.Context) (rights Rights, told bool, err error) {
+func (c *Client) rightsOnCluster(ctx context.Context) (rights Rights, reported bool, err error) {
 	request := kmsg.NewPtrDescribeClusterRequest()
 	request.IncludeClusterAuthorizedOperations = true
 	cluster, _, err := answerTo[*kmsg.DescribeClusterResponse](ctx, c, request)

@@ -95,7 +95,7 @@ func NewFake(options FakeOptions) (*Fake, error) {
 	wire := &wire{}
 	opts := append([]kfake.Opt{
 		kfake.NumBrokers(options.Brokers), kfake.DefaultNumPartitions(1),
-		kfake.ListenFn(late(wire.listen, options.Delay)),
+		kfake.ListenFn(withLatency(wire.listen, options.Delay)),
 	}, options.Options...)
 	if options.ClusterID != "" {
 		opts = append(opts, kfake.ClusterID(options.ClusterID))

@@ -62,14 +62,14 @@ func (f *Fake) describeConfigs(request kmsg.Request) (kmsg.Response, error, bool
 	}
 
 	for _, resource := range describe.Resources {
-		answer := kmsg.NewDescribeConfigsResponseResource()
-		answer.ResourceType, answer.ResourceName = resource.ResourceType, resource.ResourceName
+		result := kmsg.NewDescribeConfigsResponseResource()
+		result.ResourceType, result.ResourceName = resource.ResourceType, resource.ResourceName
 		if info := infos[resource.ResourceName]; info == nil {
-			answer.ErrorCode = kerr.UnknownTopicOrPartition.Code
+			result.ErrorCode = kerr.UnknownTopicOrPartition.Code
 		} else {
-			answer.Configs = f.topicConfigs(info)
+			result.Configs = f.topicConfigs(info)
 		}
-		response.Resources = append(response.Resources, answer)
+		response.Resources = append(response.Resources, result)
 	}
 
 	return response, nil, true
@@ -156,10 +156,10 @@ func (f *Fake) completeCreate(request kmsg.Request, response kmsg.Response) bool
 
 		topic.Configs = nil
 		for _, config := range f.topicConfigs(info) {
-			whole := kmsg.NewCreateTopicsResponseTopicConfig()
-			whole.Name, whole.Value, whole.Source = config.Name, config.Value, int8(config.Source)
-			whole.ReadOnly, whole.IsSensitive = config.ReadOnly, config.IsSensitive
-			topic.Configs = append(topic.Configs, whole)
+			complete := kmsg.NewCreateTopicsResponseTopicConfig()
+			complete.Name, complete.Value, complete.Source = config.Name, config.Value, int8(config.Source)
+			complete.ReadOnly, complete.IsSensitive = config.ReadOnly, config.IsSensitive
+			topic.Configs = append(topic.Configs, complete)
 		}
 	}
 
@@ -168,9 +168,9 @@ func (f *Fake) completeCreate(request kmsg.Request, response kmsg.Response) bool
 
 // completeDescribe adds the requested extra settings to the description of a broker.
 func completeDescribe(shown map[string]string, request kmsg.Request, response kmsg.Response) (changed bool) {
-	describe, asked := request.(*kmsg.DescribeConfigsRequest)
-	answer, ok := response.(*kmsg.DescribeConfigsResponse)
-	if !ok || !asked || len(shown) == 0 {
+	describe, isDescribe := request.(*kmsg.DescribeConfigsRequest)
+	result, ok := response.(*kmsg.DescribeConfigsResponse)
+	if !ok || !isDescribe || len(shown) == 0 {
 		return false
 	}
 
@@ -179,8 +179,8 @@ func completeDescribe(shown map[string]string, request kmsg.Request, response km
 		names[resource.ResourceName] = resource.ConfigNames
 	}
 
-	for i := range answer.Resources {
-		resource := &answer.Resources[i]
+	for i := range result.Resources {
+		resource := &result.Resources[i]
 		if resource.ResourceType != kmsg.ConfigResourceTypeBroker || resource.ErrorCode != 0 {
 			continue
 		}

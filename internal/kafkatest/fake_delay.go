@@ -12,65 +12,65 @@ import (
 
 type listenFunc func(network, address string) (net.Listener, error)
 
-// late adds latency to a server's responses.
-func late(listen listenFunc, by time.Duration) listenFunc {
+// withLatency adds latency to a server's responses.
+func withLatency(listen listenFunc, by time.Duration) listenFunc {
 	if by == 0 {
 		return listen
 	}
 
 	return func(network, address string) (net.Listener, error) {
 		listener, err := listen(network, address)
-		return &lateListener{Listener: listener, by: by}, err
+		return &delayedListener{Listener: listener, by: by}, err
 	}
 }
 
-type lateListener struct {
+type delayedListener struct {
 	net.Listener
 	by time.Duration
 }
 
 // Accept wraps each connection.
-func (l *lateListener) Accept() (net.Conn, error) {
+func (l *delayedListener) Accept() (net.Conn, error) {
 	conn, err := l.Listener.Accept()
 	if err != nil {
 		return nil, err
 	}
 
-	c := &lateConn{Conn: conn, by: l.by, answers: make(chan lateAnswer, 100), closed: make(chan struct{})}
+	c := &delayedConn{Conn: conn, by: l.by, responses: make(chan delayedResponse, 100), closed: make(chan struct{})}
 	go c.send()
 	return c, nil
 }
 
-type lateAnswer struct {
+type delayedResponse struct {
 	due  time.Time
 	data []byte
 }
 
-// lateConn delays responses without blocking the server.
-type lateConn struct {
+// delayedConn delays responses without blocking the server.
+type delayedConn struct {
 	net.Conn
-	by      time.Duration
-	answers chan lateAnswer
-	once    sync.Once
-	closed  chan struct{}
+	by        time.Duration
+	responses chan delayedResponse
+	once      sync.Once
+	closed    chan struct{}
 }
 
 // Write queues a response.
-func (c *lateConn) Write(p []byte) (int, error) {
+func (c *delayedConn) Write(p []byte) (int, error) {
 	select {
-	case c.answers <- lateAnswer{due: time.Now().Add(c.by), data: bytes.Clone(p)}:
+	case c.responses <- delayedResponse{due: time.Now().Add(c.by), data: bytes.Clone(p)}:
 		return len(p), nil
 	case <-c.closed:
 		return 0, net.ErrClosed
 	}
 }
 
-func (c *lateConn) send() {
+func (c *delayedConn) send() {
 	for {
 		select {
-		case answer := <-c.answers:
-			time.Sleep(time.Until(answer.due))
-			if _, err := c.Conn.Write(answer.data); err != nil {
+		case response := <-c.responses:
+			time.Sleep(time.Until(response.due))
+			if _, err := c.Conn.Write(response.data); err != nil {
 				_ = c.Close()
 			}
 		case <-c.closed:
@@ -80,7 +80,7 @@ func (c *lateConn) send() {
 }
 
 // Close closes the connection.
-func (c *lateConn) Close() error {
+func (c *delayedConn) Close() error {
 	c.once.Do(func() { close(c.closed) })
 	return c.Conn.Close()
 }

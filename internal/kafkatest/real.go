@@ -387,9 +387,9 @@ func freePorts(n int) ([]int, error) {
 	return ports, nil
 }
 
-// realPoll polls with exponential backoff until the condition is met or the timeout expires.
-func realPoll(patience time.Duration, ask func() (bool, error)) error {
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+// poll polls with exponential backoff until the condition is met or the timeout expires.
+func poll(timeout time.Duration, ask func() (bool, error)) error {
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 
 	for pause := 2 * time.Millisecond; ; pause = min(2*pause, 100*time.Millisecond) {
@@ -400,7 +400,7 @@ func realPoll(patience time.Duration, ask func() (bool, error)) error {
 
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("gave up after %v", patience)
+			return fmt.Errorf("gave up after %v", timeout)
 		case <-time.After(pause):
 		}
 	}

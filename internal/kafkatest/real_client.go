@@ -75,13 +75,13 @@ func (c *RealClient) create(ctx context.Context, topic RealTopic, probe bool) er
 	}
 
 	partitions, replicas := int32(cmp.Or(topic.Partitions, -1)), int16(cmp.Or(topic.ReplicationFactor, -1))
-	answers, err := send(ctx, partitions, replicas, settings, topic.Name)
+	responses, err := send(ctx, partitions, replicas, settings, topic.Name)
 	if err != nil {
 		return err
 	}
 
-	if answer := answers[topic.Name]; answer.Err != nil {
-		return fmt.Errorf("%s: %w: %s", topic.Name, answer.Err, answer.ErrMessage)
+	if response := responses[topic.Name]; response.Err != nil {
+		return fmt.Errorf("%s: %w: %s", topic.Name, response.Err, response.ErrMessage)
 	}
 
 	return nil
@@ -103,13 +103,13 @@ func (c *RealClient) Alter(ctx context.Context, topic string, change RealChange)
 		changes = append(changes, kadm.AlterConfig{Op: kadm.DeleteConfig, Name: key})
 	}
 
-	answers, err := c.admin.AlterTopicConfigs(ctx, changes, topic)
+	responses, err := c.admin.AlterTopicConfigs(ctx, changes, topic)
 	if err != nil {
 		return err
 	}
 
-	if answer := answers[0]; answer.Err != nil {
-		return fmt.Errorf("%s: %w: %s", topic, answer.Err, answer.ErrMessage)
+	if response := responses[0]; response.Err != nil {
+		return fmt.Errorf("%s: %w: %s", topic, response.Err, response.ErrMessage)
 	}
 
 	return nil
@@ -123,21 +123,21 @@ func (c *RealClient) Delete(ctx context.Context, topic string) error {
 
 // Settings returns a topic's settings, or nil if it does not exist.
 func (c *RealClient) Settings(ctx context.Context, topic string) (map[string]RealSetting, error) {
-	answers, err := c.admin.DescribeTopicConfigs(ctx, topic)
+	responses, err := c.admin.DescribeTopicConfigs(ctx, topic)
 	if err != nil {
 		return nil, err
 	}
-	if errors.Is(answers[0].Err, kerr.UnknownTopicOrPartition) {
+	if errors.Is(responses[0].Err, kerr.UnknownTopicOrPartition) {
 		return nil, nil
 	}
 
 	settings := map[string]RealSetting{}
-	for _, config := range answers[0].Configs {
+	for _, config := range responses[0].Configs {
 		override := config.Source == kmsg.ConfigSourceDynamicTopicConfig
 		settings[config.Key] = RealSetting{Value: config.MaybeValue(), Override: override}
 	}
 
-	return settings, answers[0].Err
+	return settings, responses[0].Err
 }
 
 // Overrides returns a topic's overrides, or nil if it does not exist.
@@ -352,7 +352,7 @@ func (r *Real) ConsumeAll(tb testing.TB, topic string) int {
 }
 
 func (r *Real) consumeAll(ctx context.Context, topic string) ([]string, error) {
-	ctx, cancel := context.WithTimeout(ctx, realTierPatience)
+	ctx, cancel := context.WithTimeout(ctx, tieringTimeout)
 	defer cancel()
 
 	client, err := kgo.NewClient(kgo.SeedBrokers(r.brokers...))

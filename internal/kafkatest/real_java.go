@@ -23,9 +23,9 @@ import (
 )
 
 const (
-	installPatience   = 10 * time.Minute
-	realStartPatience = 2 * time.Minute
-	realStopPatience  = 20 * time.Second
+	installTimeout = 10 * time.Minute
+	startTimeout   = 2 * time.Minute
+	stopTimeout    = 20 * time.Second
 )
 
 //go:embed java
@@ -113,7 +113,7 @@ func build(home string, opts RealOptions) error {
 }
 
 func runTool(dir, program string, arguments ...string) error {
-	ctx, cancel := context.WithTimeout(context.Background(), installPatience)
+	ctx, cancel := context.WithTimeout(context.Background(), installTimeout)
 	defer cancel()
 
 	command := exec.CommandContext(ctx, program, arguments...)
@@ -198,7 +198,7 @@ func (p *realProcess) awaitReady() (port string, err error) { return p.await(`RE
 // await waits until a pattern occurs n times in the log, and returns its first capture group.
 func (p *realProcess) await(pattern string, n int) (group string, err error) {
 	expression := regexp.MustCompile(pattern)
-	err = realPoll(realStartPatience, func() (bool, error) {
+	err = poll(startTimeout, func() (bool, error) {
 		log, err := os.ReadFile(p.log)
 		if found := expression.FindAllSubmatch(log, n); len(found) == n {
 			group = string(found[0][1])
@@ -225,9 +225,9 @@ func (p *realProcess) stop() error {
 	select {
 	case <-p.done:
 		return nil
-	case <-time.After(realStopPatience):
+	case <-time.After(stopTimeout):
 		p.kill()
-		return fmt.Errorf("the broker did not stop within %v and was killed", realStopPatience)
+		return fmt.Errorf("the broker did not stop within %v and was killed", stopTimeout)
 	}
 }
 

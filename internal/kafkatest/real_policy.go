@@ -19,7 +19,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-const realRequestPatience = 30 * time.Second
+const requestTimeout = 30 * time.Second
 
 // PolicyTopic is the policy's reservation for one topic. Bytes is nil if it is Unbounded.
 type PolicyTopic struct {
@@ -37,7 +37,7 @@ type PolicyView struct {
 // SetCapacity sets the capacity that the policy enforces. 0 disables enforcement.
 func (r *Real) SetCapacity(tb testing.TB, bytes int64) {
 	tb.Helper()
-	r.ask(tb, "/capacity", strconv.FormatInt(bytes, 10))
+	r.callControl(tb, "/capacity", strconv.FormatInt(bytes, 10))
 }
 
 // Settle waits until every broker has applied all earlier changes.
@@ -48,31 +48,31 @@ func (r *Real) Settle(tb testing.TB) {
 		return
 	}
 
-	r.ask(tb, "/settled", "")
+	r.callControl(tb, "/settled", "")
 }
 
 // JudgePartitions returns the policy's reason for rejecting a partition count, or "". Kafka itself consults no policy
 // when partitions are added.
-func (r *Real) JudgePartitions(tb testing.TB, topic string, partitions int64) (refusal string) {
+func (r *Real) JudgePartitions(tb testing.TB, topic string, partitions int64) (rejection string) {
 	tb.Helper()
-	return string(r.ask(tb, "/judge", fmt.Sprintf("%s %d", topic, partitions)))
+	return string(r.callControl(tb, "/judge", fmt.Sprintf("%s %d", topic, partitions)))
 }
 
 // PolicyReserved returns the policy's current view, including all completed requests. Without a policy, it applies the
 // event_streams rule.
 func (r *Real) PolicyReserved(tb testing.TB) PolicyView {
 	tb.Helper()
-	var answer struct {
+	var result struct {
 		Total  *big.Int
 		Topics map[string]string
 	}
 
-	if err := json.Unmarshal(r.ask(tb, "/reserved", ""), &answer); err != nil {
+	if err := json.Unmarshal(r.callControl(tb, "/reserved", ""), &result); err != nil {
 		tb.Fatal(err)
 	}
 
-	view := PolicyView{Total: answer.Total, Topics: map[string]PolicyTopic{}}
-	for name, text := range answer.Topics {
+	view := PolicyView{Total: result.Total, Topics: map[string]PolicyTopic{}}
+	for name, text := range result.Topics {
 		bytes, bounded := new(big.Int).SetString(text, 10)
 		view.Topics[name] = PolicyTopic{Bytes: bytes, Unbounded: !bounded}
 	}
@@ -88,7 +88,7 @@ func (r *Real) Reset(tb testing.TB) {
 	}
 
 	client := newClient(tb, r.brokers)
-	if err := realPoll(realRequestPatience, func() (bool, error) {
+	if err := poll(requestTimeout, func() (bool, error) {
 		r.Settle(tb)
 		metadata, err := kmsg.NewPtrMetadataRequest().RequestWith(tb.Context(), client)
 		if err != nil {
@@ -113,10 +113,11 @@ func (r *Real) Reset(tb testing.TB) {
 	}
 }
 
-// ask sends a request to the control server (ControlServer.java). It closes the connection so that no goroutine leaks.
-func (r *Real) ask(tb testing.TB, path, body string) []byte {
+// callControl sends a request to the control server (ControlServer.java). It closes the connection so that no goroutine
+// leaks.
+func (r *Real) callControl(tb testing.TB, path, body string) []byte {
 	tb.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), realRequestPatience)
+	ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
 	defer cancel()
 
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, r.control+path, strings.NewReader(body))
@@ -131,10 +132,10 @@ func (r *Real) ask(tb testing.TB, path, body string) []byte {
 	}
 	defer func() { _ = response.Body.Close() }()
 
-	answer, err := io.ReadAll(response.Body)
+	result, err := io.ReadAll(response.Body)
 	if err != nil || response.StatusCode != http.StatusOK {
-		tb.Fatalf("kafkatest: %s: %s %s %v", path, response.Status, answer, err)
+		tb.Fatalf("kafkatest: %s: %s %s %v", path, response.Status, result, err)
 	}
 
-	return answer
+	return result
 }

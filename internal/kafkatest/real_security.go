@@ -191,9 +191,9 @@ func (r *Real) AddScramUsers(tb testing.TB) {
 			})
 		}
 
-		answers, err := admin.AlterUserSCRAMs(tb.Context(), nil, upserts)
+		responses, err := admin.AlterUserSCRAMs(tb.Context(), nil, upserts)
 		if err == nil {
-			err = answers.Error()
+			err = responses.Error()
 		}
 		if err != nil {
 			tb.Fatalf("kafkatest: scram: %v", err)
@@ -308,9 +308,9 @@ func (r *Real) SetGrants(tb testing.TB, user string, grants ...Grant) {
 			acl = acl.Topics(grant.TopicPrefix).ResourcePatternType(kadm.ACLPatternPrefixed)
 		}
 
-		answers, err := admin.CreateACLs(tb.Context(), acl)
-		for _, answer := range answers {
-			err = errors.Join(err, answer.Err)
+		responses, err := admin.CreateACLs(tb.Context(), acl)
+		for _, response := range responses {
+			err = errors.Join(err, response.Err)
 		}
 		if err != nil {
 			tb.Fatalf("kafkatest: acls: %v", err)

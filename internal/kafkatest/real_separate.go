@@ -115,7 +115,7 @@ func (n *SeparateNode) Stop() error {
 
 	select {
 	case <-n.process.done:
-	case <-time.After(realStopPatience):
+	case <-time.After(stopTimeout):
 		n.process.kill()
 	}
 
@@ -130,11 +130,11 @@ func (n *SeparateNode) Signal(signal os.Signal) error {
 // Kill terminates a node immediately.
 func (n *SeparateNode) Kill() { n.process.kill() }
 
-// AwaitWhole waits until all brokers are registered and all replicas are in sync.
-func (s *Separate) AwaitWhole(ctx context.Context, tb testing.TB) {
+// AwaitHealthy waits until all brokers are registered and all replicas are in sync.
+func (s *Separate) AwaitHealthy(ctx context.Context, tb testing.TB) {
 	tb.Helper()
 	admin := s.Admin(tb)
-	if err := realPoll(realStartPatience, func() (bool, error) {
+	if err := poll(startTimeout, func() (bool, error) {
 		metadata, err := admin.Metadata(ctx)
 		if err != nil || len(metadata.Brokers) < len(s.nodes) {
 			return false, ctx.Err()

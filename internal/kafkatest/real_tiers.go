@@ -17,8 +17,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// realTierPatience limits the wait for the brokers' background tasks.
-const realTierPatience = time.Minute
+// tieringTimeout limits the wait for the brokers' background tasks.
+const tieringTimeout = time.Minute
 
 func (r *Real) tierFolder() string { return filepath.Join(r.dir, "tier") }
 
@@ -116,7 +116,7 @@ func (r *Real) AwaitSegments(tb testing.TB, topic string, partition int32, segme
 	tb.Helper()
 	admin := r.Admin(tb)
 	var last []string
-	if err := realPoll(realTierPatience, func() (bool, error) {
+	if err := poll(tieringTimeout, func() (bool, error) {
 		last = r.tierSegments(tb, admin, topic, partition)
 		return len(last) == segments, nil
 	}); err != nil {
@@ -131,7 +131,7 @@ func (r *Real) AwaitOffsets(tb testing.TB, topic string, partition int32, met fu
 	client := newClient(tb, r.brokers)
 	var last Offsets
 	var failed error
-	if err := realPoll(realTierPatience, func() (bool, error) {
+	if err := poll(tieringTimeout, func() (bool, error) {
 		last, failed = listOffsets(tb.Context(), client, topic, partition)
 		return failed == nil && met(last), nil
 	}); err != nil {

@@ -40,9 +40,9 @@ func (r *Real) AtLeast(major, minor int) bool {
 // initial controller. [Real.Settle] needs all brokers.
 func (r *Real) StopBroker(tb testing.TB, id int) (restart func()) {
 	tb.Helper()
-	r.ask(tb, "/stop", strconv.Itoa(id))
+	r.callControl(tb, "/stop", strconv.Itoa(id))
 
-	return sync.OnceFunc(func() { r.ask(tb, "/start", strconv.Itoa(id)) })
+	return sync.OnceFunc(func() { r.callControl(tb, "/start", strconv.Itoa(id)) })
 }
 
 // zooKeeperState is the topic metadata that is stored in ZooKeeper.
@@ -61,9 +61,9 @@ func settleZooKeeper(tb testing.TB, r *Real) {
 	defer client.Close()
 	ctx, brokers := tb.Context(), client.SeedBrokers()
 
-	err := realPoll(realRequestPatience, func() (bool, error) {
+	err := poll(requestTimeout, func() (bool, error) {
 		var state zooKeeperState
-		if err := json.Unmarshal(r.ask(tb, "/topics", ""), &state); err != nil {
+		if err := json.Unmarshal(r.callControl(tb, "/topics", ""), &state); err != nil {
 			return false, err
 		}
 
@@ -79,7 +79,7 @@ func settleZooKeeper(tb testing.TB, r *Real) {
 		tb.Fatalf("kafkatest: waiting for configs: %v", err)
 	}
 
-	if err := realPoll(realRequestPatience, func() (bool, error) { return haveSameACLs(ctx, brokers) }); err != nil {
+	if err := poll(requestTimeout, func() (bool, error) { return haveSameACLs(ctx, brokers) }); err != nil {
 		tb.Fatalf("kafkatest: waiting for ACLs: %v", err)
 	}
 }
@@ -115,7 +115,7 @@ func awaitConfigs(ctx context.Context, admin *kadm.Client, brokers, marker int) 
 
 	isMarker := func(config kadm.Config) bool { return config.Key == key && config.MaybeValue() == value }
 	for i := range int32(brokers) {
-		err := realPoll(realRequestPatience, func() (bool, error) {
+		err := poll(requestTimeout, func() (bool, error) {
 			described, err := admin.DescribeBrokerConfigs(ctx, i+1)
 			return err == nil && slices.ContainsFunc(described[0].Configs, isMarker), nil
 		})

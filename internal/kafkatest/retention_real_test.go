@@ -19,7 +19,7 @@ import (
 )
 
 // A real broker deletes the first segment at the forecast time, both locally and remotely.
-func TestRealRetention_TheForecastHolds(t *testing.T) {
+func TestRealRetention_MatchesForecast(t *testing.T) {
 	const intervalMs = 1000
 	real := StartReal(t, RealOptions{Tiered: true, Config: map[string]string{
 		"log.retention.check.interval.ms":     fmt.Sprint(intervalMs),

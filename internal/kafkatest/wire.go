@@ -49,7 +49,7 @@ type Disturbance struct {
 }
 
 // Disturb installs a network fault. The returned function removes it and reports how many requests it affected.
-func (f *Fake) Disturb(tb testing.TB, d Disturbance) (remove func() (struck int)) {
+func (f *Fake) Disturb(tb testing.TB, d Disturbance) (remove func() (hits int)) {
 	tb.Helper()
 	return f.wire.add(int16(requestKey(tb, d.Request)), d)
 }
@@ -65,9 +65,9 @@ type wire struct {
 
 type disturbance struct {
 	Disturbance
-	key          int16
-	seen, struck int
-	removed      bool
+	key        int16
+	seen, hits int
+	removed    bool
 }
 
 func (w *wire) add(key int16, d Disturbance) func() int {
@@ -80,18 +80,18 @@ func (w *wire) add(key int16, d Disturbance) func() int {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		added.removed = true
-		return added.struck
+		return added.hits
 	}
 }
 
-// strike returns the fault for a request frame, or nil.
-func (w *wire) strike(frame []byte) *disturbance {
+// faultFor returns the fault for a request frame, or nil.
+func (w *wire) faultFor(frame []byte) *disturbance {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 
 	key := int16(binary.BigEndian.Uint16(frame[4:]))
 	for _, d := range w.list {
-		if d.removed || d.key != key || d.Times > 0 && d.struck == d.Times || !names(frame, d.Topic) {
+		if d.removed || d.key != key || d.Times > 0 && d.hits == d.Times || !containsString(frame, d.Topic) {
 			continue
 		}
 
@@ -102,15 +102,15 @@ func (w *wire) strike(frame []byte) *disturbance {
 		if d.seen++; d.seen <= d.Skip {
 			continue
 		}
-		d.struck++
+		d.hits++
 		return d
 	}
 
 	return nil
 }
 
-// names reports whether a frame contains a length-prefixed string, in the compact or the classic encoding.
-func names(frame []byte, text string) bool {
+// containsString reports whether a frame contains a length-prefixed string, in the compact or the classic encoding.
+func containsString(frame []byte, text string) bool {
 	return text == "" || bytes.Contains(frame, append([]byte{byte(len(text) + 1)}, text...)) ||
 		bytes.Contains(frame, append([]byte{0, byte(len(text))}, text...))
 }
@@ -166,7 +166,7 @@ func (l *wireListener) Accept() (net.Conn, error) {
 
 	return &wireConn{
 		Conn: conn, wire: l.wire, closed: make(chan struct{}),
-		struck: map[uint32]*disturbance{}, writes: map[uint32]kmsg.Request{},
+		hits: map[uint32]*disturbance{}, writes: map[uint32]kmsg.Request{},
 	}, nil
 }
 
@@ -186,7 +186,7 @@ type wireConn struct {
 	closed    chan struct{}
 
 	mu     sync.Mutex
-	struck map[uint32]*disturbance // by correlation ID
+	hits   map[uint32]*disturbance // by correlation ID
 	writes map[uint32]kmsg.Request
 }
 
@@ -231,16 +231,16 @@ func (c *wireConn) readFrame() error {
 		return err
 	}
 
-	if d := c.wire.strike(frame); d != nil {
+	if d := c.wire.faultFor(frame); d != nil {
 		if d.How == CutBefore {
 			return errors.Join(io.EOF, c.Close())
 		}
 		c.mu.Lock()
-		c.struck[binary.BigEndian.Uint32(frame[8:])] = d
+		c.hits[binary.BigEndian.Uint32(frame[8:])] = d
 		c.mu.Unlock()
 	}
 
-	if request := parse(frame); answersLack(request) {
+	if request := parse(frame); needsCompletion(request) {
 		c.mu.Lock()
 		c.writes[binary.BigEndian.Uint32(frame[8:])] = request
 		c.mu.Unlock()
@@ -250,8 +250,8 @@ func (c *wireConn) readFrame() error {
 	return nil
 }
 
-// answersLack reports whether kfake's response to a request may need to be completed.
-func answersLack(request kmsg.Request) bool {
+// needsCompletion reports whether kfake's response to a request may need to be completed.
+func needsCompletion(request kmsg.Request) bool {
 	switch r := request.(type) {
 	case *kmsg.CreateTopicsRequest, *kmsg.CreatePartitionsRequest, *kmsg.IncrementalAlterConfigsRequest,
 		*kmsg.DescribeLogDirsRequest:
@@ -271,8 +271,8 @@ func (c *wireConn) Write(p []byte) (int, error) {
 
 	id := binary.BigEndian.Uint32(p[4:])
 	c.mu.Lock()
-	d, write := c.struck[id], c.writes[id]
-	delete(c.struck, id)
+	d, write := c.hits[id], c.writes[id]
+	delete(c.hits, id)
 	delete(c.writes, id)
 	c.mu.Unlock()
 	if d != nil && d.How == CutAfter {
@@ -309,7 +309,7 @@ func (w *wire) completed(request kmsg.Request, frame []byte) []byte {
 		return frame
 	}
 
-	whole := response.AppendTo(bytes.Clone(frame[:header]))
-	binary.BigEndian.PutUint32(whole, uint32(len(whole)-4))
-	return whole
+	complete := response.AppendTo(bytes.Clone(frame[:header]))
+	binary.BigEndian.PutUint32(complete, uint32(len(complete)-4))
+	return complete
 }

@@ -18,7 +18,7 @@ import (
 // path against the current resource.
 func connectionProblem(err error, settings providerconfig.Settings) problem.Problem {
 	var (
-		answer      *kafka.Error
+		response    *kafka.Error
 		unsupported *kafka.UnsupportedError
 		failed      *kafka.ConnectError
 	)
@@ -30,13 +30,13 @@ func connectionProblem(err error, settings providerconfig.Settings) problem.Prob
 		return problem.Errorf("", "Kafka cluster is too old",
 			"Upgrade the brokers to Kafka 2.4 or later: the cluster at %s does not support %s requests.",
 			strings.Join(settings.Kafka.Servers, ", "), unsupported.Request)
-	case errors.As(err, &answer):
+	case errors.As(err, &response):
 		return problem.Problem{
 			Title:  "Kafka cluster cannot be read",
-			Detail: strings.TrimSpace(sentence(answer) + "\n" + settings.MissingPermission(err)),
+			Detail: strings.TrimSpace(sentence(response) + "\n" + settings.MissingPermission(err)),
 		}
 	case errors.As(err, &failed):
-		text := failed.Cure
+		text := failed.Fix
 		if failed.Setting != "" {
 			text += fmt.Sprintf(
 				"\nProvider argument: %s%s.",
@@ -49,14 +49,14 @@ func connectionProblem(err error, settings providerconfig.Settings) problem.Prob
 			text += "\nThe provider ignores ALL_PROXY. To connect through a SOCKS5 proxy, set proxy_url."
 		}
 		return problem.Errorf("", failed.Title,
-			"%s\n\nTried %s %s: %s", text, failed.Server, security(settings.Kafka), failed.Detail)
+			"%s\n\nTried %s %s: %s", text, failed.Server, describeConnection(settings.Kafka), failed.Detail)
 	}
 
 	return problem.Errorf("", "Kafka cluster cannot be reached", "%v.", err)
 }
 
-// security describes the TLS, SASL and proxy settings of a connection.
-func security(config kafka.Config) string {
+// describeConnection describes the TLS, SASL and proxy settings of a connection.
+func describeConnection(config kafka.Config) string {
 	text := "with TLS"
 	if config.TLS == nil {
 		text = "without TLS"

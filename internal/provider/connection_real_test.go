@@ -99,7 +99,7 @@ func oauth(arguments ...string) string {
 
 // Every method can create a topic, and no secret appears in Terraform's trace log, output or state. MSK IAM is tested
 // in internal/kafka.
-func TestRealConnection_EveryWayToAuthenticate(t *testing.T) {
+func TestRealConnection_AllAuthenticationMethods(t *testing.T) {
 	c := freshSecure(t)
 	const root = kafkatest.UserRoot
 	password := kafkatest.Password(root)

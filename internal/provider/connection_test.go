@@ -116,7 +116,7 @@ func TestConnection_InterruptEndsTheWait(t *testing.T) {
 }
 
 // The same apply may create the cluster and its password. Invalid settings are then reported before any write.
-func TestConnection_SettingsOfTheSameApply(t *testing.T) {
+func TestConnection_SettingsUnknownUntilApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Users: map[string]string{"late": "a-password"}})
 	configuration := func(password string) string {

@@ -55,7 +55,7 @@ func TestMessages_OfTheCluster(t *testing.T) {
 		context.DeadlineExceeded,
 		kafka.ErrDeletionPending,
 		&kafka.NotVisibleError{Topic: "orders", Cause: context.Canceled},
-		&kafka.NotKeptError{Topic: "orders", Key: "flush.ms", Wanted: &wanted},
+		&kafka.NotStoredError{Topic: "orders", Key: "flush.ms", Wanted: &wanted},
 		&kafka.MovingError{Topic: "orders"},
 		&kafka.UnfinishedError{Topic: "orders", Cause: context.DeadlineExceeded},
 		&kafka.BrokersError{Topic: "orders", Wanted: 3, Brokers: 2},

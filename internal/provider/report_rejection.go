@@ -18,9 +18,9 @@ import (
 // rejection converts the error of a topic write, or of its validate-only form, to a problem.
 func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Change) problem.Problem {
 	var (
-		answer     *kafka.Error
+		response   *kafka.Error
 		silent     *kafka.UnreachableError
-		lost       *kafka.NotKeptError
+		lost       *kafka.NotStoredError
 		moving     *kafka.MovingError
 		unfinished *kafka.UnfinishedError
 		created    *kafka.NotVisibleError
@@ -59,16 +59,16 @@ func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Cha
 		found.Title = "Kafka did not " + verb + " the topic in time"
 		found.Detail = fmt.Sprintf("%q: %s\nThe request may still complete. Plan again to see the current state.",
 			topic, sentence(err))
-	case !errors.As(err, &answer): // not a broker response, so the default text applies
+	case !errors.As(err, &response): // not a broker response, so the default text applies
 	case kafka.IsAuthorization(err):
 		found.Title = "Not authorized to " + verb + " the topic"
-		found.Detail = fmt.Sprintf("%q: %s\n%s", topic, quote(answer), r.session.settings.MissingPermission(err))
+		found.Detail = fmt.Sprintf("%q: %s\n%s", topic, quote(response), r.session.settings.MissingPermission(err))
 	case kafka.IsPolicyViolation(err):
-		found.At, found.Title = about(answer, sent), "Topic violates a cluster policy"
-		found.Detail = fmt.Sprintf("%q: %s", topic, quote(answer))
+		found.At, found.Title = attributeOf(response, sent), "Topic violates a cluster policy"
+		found.Detail = fmt.Sprintf("%q: %s", topic, quote(response))
 	default:
-		found.At, found.Detail = about(answer, sent), fmt.Sprintf("%q: %s", topic, quote(answer))
-		if answer.Code == "INVALID_REPLICA_ASSIGNMENT" { // KIP-1066, from Kafka 4.3 on
+		found.At, found.Detail = attributeOf(response, sent), fmt.Sprintf("%q: %s", topic, quote(response))
+		if response.Code == "INVALID_REPLICA_ASSIGNMENT" { // KIP-1066, from Kafka 4.3 on
 			found.Detail += "\nA broker may be cordoned. Apply again when it accepts new replicas."
 		}
 	}
@@ -77,8 +77,8 @@ func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Cha
 }
 
 // quote formats the broker's message with the error code, which users search for.
-func quote(answer *kafka.Error) string {
-	return fmt.Sprintf("%s (%s).", strings.TrimRight(answer.Message, ". "), answer.Code)
+func quote(response *kafka.Error) string {
+	return fmt.Sprintf("%s (%s).", strings.TrimRight(response.Message, ". "), response.Code)
 }
 
 // sentence returns an error's text with exactly one final period.
@@ -86,9 +86,9 @@ func sentence(err error) string {
 	return strings.TrimRight(err.Error(), ". ") + "."
 }
 
-// about returns the attribute or setting that an error response refers to.
-func about(answer *kafka.Error, sent topicconfig.Change) string {
-	switch answer.Code {
+// attributeOf returns the attribute or setting that an error response refers to.
+func attributeOf(response *kafka.Error, sent topicconfig.Change) string {
+	switch response.Code {
 	case "INVALID_PARTITIONS":
 		return "partitions"
 	case "INVALID_REPLICATION_FACTOR", "INVALID_REPLICA_ASSIGNMENT":
@@ -98,12 +98,12 @@ func about(answer *kafka.Error, sent topicconfig.Change) string {
 	keys := sent.Set.Keys()
 	slices.SortFunc(keys, func(a, b string) int { return len(b) - len(a) }) // local.retention.ms before retention.ms
 	for _, key := range keys {
-		if strings.Contains(answer.Message, key) {
+		if strings.Contains(response.Message, key) {
 			return key
 		}
 	}
 
-	if answer.Code == "INVALID_CONFIG" {
+	if response.Code == "INVALID_CONFIG" {
 		return "config"
 	}
 
