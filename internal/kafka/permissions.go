@@ -1,0 +1,130 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package kafka
+
+import (
+	"context"
+	"errors"
+	"math"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+)
+
+// Rights is a principal's authorized operations (KIP-430), as a bit set of AclOperation codes. For a topic, 0 means
+// that the cluster does not report them.
+type Rights int32
+
+// Operation is an ACL operation.
+type Operation int
+
+// The operations that the provider needs, with their AclOperation codes (Apache Kafka 4.4).
+const (
+	OperationCreate       Operation = 5
+	OperationDelete       Operation = 6
+	OperationAlter        Operation = 7
+	OperationDescribe     Operation = 8
+	OperationAlterConfigs Operation = 11
+)
+
+// Grants reports whether the operation is known to be allowed.
+func (r Rights) Grants(operation Operation) bool {
+	return r&(1<<operation) != 0
+}
+
+// Denies reports whether the operation is known to be denied.
+func (r Rights) Denies(operation Operation) bool {
+	return r != 0 && !r.Grants(operation)
+}
+
+// write reports whether any modifying operation is allowed.
+func (r Rights) write() bool {
+	return r.Grants(OperationCreate) || r.Grants(OperationDelete) || r.Grants(OperationAlter) ||
+		r.Grants(OperationAlterConfigs)
+}
+
+// rightsFrom converts a topic's authorized operations. Metadata lists a topic only to principals with Describe, so a
+// set without Describe means that the cluster does not report operations.
+func rightsFrom(bits int32) Rights {
+	if rights := Rights(bits); bits != math.MinInt32 && rights.Grants(OperationDescribe) {
+		return rights
+	}
+	return 0
+}
+
+// MayWrite reports whether the principal is known to be allowed to modify a topic, which need not exist.
+func (c *Client) MayWrite(ctx context.Context, name string) bool {
+	topic, _ := c.lookup(ctx, name)
+	return topic.Rights.write()
+}
+
+// allClusterOperations are the operations that Kafka reports for the cluster resource (AclEntry.supportedOperations).
+const allClusterOperations Rights = 1<<kmsg.ACLOperationCreate | 1<<kmsg.ACLOperationAlter |
+	1<<kmsg.ACLOperationDescribe | 1<<kmsg.ACLOperationClusterAction | 1<<kmsg.ACLOperationDescribeConfigs |
+	1<<kmsg.ACLOperationAlterConfigs | 1<<kmsg.ACLOperationIdempotentWrite
+
+// MayDeleteAnyTopic reports whether the principal appears to have Delete on the cluster, which in KRaft overrides the
+// ACLs of topics (ControllerApis.handleDeleteTopics, Apache Kafka 4.4). Kafka does not report that operation, but an
+// ACL for All includes it and shows as every other one.
+func (c *Client) MayDeleteAnyTopic(ctx context.Context) bool {
+	allowed, _ := c.deletesAny.get(func() (bool, error) {
+		capabilities, err := c.Capabilities(ctx)
+		if err != nil || !capabilities.KRaft {
+			return false, err
+		}
+
+		rights, reported, err := c.rightsOnCluster(ctx)
+		return reported && rights&allClusterOperations == allClusterOperations, err
+	})
+
+	return allowed
+}
+
+// isReadOnly reports whether the principal can neither modify a visible topic nor create topics, as is typical of
+// plan-only credentials. It returns false if operations are not reported or no topic is visible.
+func (c *Client) isReadOnly(ctx context.Context, topics map[string]Topic) (bool, error) {
+	if len(topics) == 0 {
+		return false, nil
+	}
+
+	for _, topic := range topics {
+		if topic.Rights == 0 || topic.Rights.write() {
+			return false, nil
+		}
+	}
+
+	// This request comes last because most principals can modify some topic.
+	rights, reported, err := c.rightsOnCluster(ctx)
+	return reported && !rights.Grants(OperationCreate), err
+}
+
+// rightsOnCluster returns the principal's authorized operations on the cluster, and whether the broker reports them.
+func (c *Client) rightsOnCluster(ctx context.Context) (rights Rights, reported bool, err error) {
+	request := kmsg.NewPtrDescribeClusterRequest()
+	request.IncludeClusterAuthorizedOperations = true
+	cluster, _, err := answerTo[*kmsg.DescribeClusterResponse](ctx, c, request)
+	var unsupported *UnsupportedError
+	if errors.As(err, &unsupported) {
+		return c.clusterRightsFromMetadata(ctx)
+	}
+	if err != nil {
+		return 0, false, err
+	}
+
+	// A principal without Describe on the cluster gets an empty set (KafkaApis.handleDescribeCluster, Apache Kafka
+	// 4.4).
+	rights = Rights(cluster.ClusterAuthorizedOperations)
+	return rights, cluster.ErrorCode == 0 && rights != math.MinInt32, nil
+}
+
+// clusterRightsFromMetadata is for Kafka 2.3 to 2.7, which have no DescribeCluster request (KIP-430, KIP-700).
+func (c *Client) clusterRightsFromMetadata(ctx context.Context) (rights Rights, reported bool, err error) {
+	request := onlyBrokers()
+	request.IncludeClusterAuthorizedOperations = true
+	response, _, err := c.metadata(ctx, request)
+	if err != nil {
+		return 0, false, err
+	}
+
+	return Rights(response.AuthorizedOperations), response.AuthorizedOperations != math.MinInt32, nil
+}
