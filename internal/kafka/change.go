@@ -98,7 +98,8 @@ func (c *Client) brokersRestarting(factor int64, err error) bool {
 func (c *Client) probe(ctx context.Context, factor int64, ask func(context.Context) error) error {
 	if c.wrote.Load() {
 		return nil
-	} else if c.validation.Err() != nil {
+	}
+	if c.validation.Err() != nil {
 		return kerr.ThrottlingQuotaExceeded
 	}
 

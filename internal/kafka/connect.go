@@ -216,7 +216,9 @@ func (c *Client) connectError(server string, err error) *ConnectError {
 	at := slices.IndexFunc(problems, func(p Problem) bool { return p.matches(err) })
 	detail := redact(err.Error(), c.config.secrets())
 	e := &ConnectError{Problem: problems[at], Server: server, Detail: detail, Cause: err}
-	if at == len(problems)-1 && c.tls == nil { // TLS is already disabled
+
+	unclassified := at == len(problems)-1
+	if unclassified && c.tls == nil { // TLS is already disabled
 		e.Setting, e.Fix = "bootstrap_servers", "Check that this port belongs to a Kafka listener."
 	}
 	if e.Setting == "tls.certificate_pem" && c.tls != nil && len(c.tls.Certificates) > 0 {
@@ -230,7 +232,7 @@ func (c *Client) connectError(server string, err error) *ConnectError {
 			"Run Terraform where it can be reached, or change the address that the broker advertises."
 	}
 
-	if at == len(problems)-1 && c.config.Proxy != nil {
+	if unclassified && c.config.Proxy != nil {
 		// A proxy may confirm a connection first, and close it if the target turns out to be unreachable.
 		e.Fix = "First check that the proxy can resolve and reach this address. " + e.Fix
 	}

@@ -198,7 +198,8 @@ func (c *Client) Reread(ctx context.Context, name string) (topic Topic, err erro
 		topic, err = c.lookup(ctx, name)
 		if id, ours := c.created.Load(name); ours && (IsUnknownTopic(err) || err == nil && id != "" && id != topic.ID) {
 			return passing(cmp.Or(err, error(kerr.UnknownTopicOrPartition))) // this broker has not seen the creation yet
-		} else if err != nil {
+		}
+		if err != nil {
 			return err
 		}
 

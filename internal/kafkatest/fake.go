@@ -4,6 +4,7 @@
 package kafkatest
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -88,60 +89,10 @@ func StartFake(tb testing.TB, options FakeOptions) *Fake {
 
 // NewFake starts a fake cluster; the caller closes it.
 func NewFake(options FakeOptions) (*Fake, error) {
-	if options.Brokers == 0 {
-		options.Brokers = 3
-	}
-
 	wire := &wire{}
-	opts := append([]kfake.Opt{
-		kfake.NumBrokers(options.Brokers), kfake.DefaultNumPartitions(1),
-		kfake.ListenFn(withLatency(wire.listen, options.Delay)),
-	}, options.Options...)
-	if options.ClusterID != "" {
-		opts = append(opts, kfake.ClusterID(options.ClusterID))
-	}
-	if options.Rights != nil {
-		acls, err := aclsOf(options.Rights)
-		if err != nil {
-			return nil, err
-		}
-		// "*" is Kafka's wildcard principal.
-		opts = append(opts, kfake.EnableACLs(), kfake.User("PLAIN", "*", "unused", acls...))
-	}
-
-	if len(options.Users) > 0 {
-		opts = append(opts, kfake.EnableSASL())
-	}
-
-	for user, password := range options.Users {
-		opts = append(opts, kfake.Superuser("PLAIN", user, password), kfake.Superuser("SCRAM-SHA-512", user, password))
-	}
-
-	settings := maps.Clone(options.Settings)
-	if options.Version != "" {
-		requests := kversion.FromString("v" + options.Version)
-		if requests == nil {
-			return nil, fmt.Errorf("%q is not a Kafka version", options.Version)
-		}
-
-		opts = append(opts, kfake.MaxVersions(requests))
-		version, err := topicconfig.ParseVersion(options.Version)
-		if err != nil {
-			version = topicconfig.Version{Major: 1} // 0.x predates all of these settings
-		}
-		if settings == nil {
-			settings = map[string]FakeSetting{}
-		}
-
-		for _, key := range slices.Concat(topicconfig.TieredKeys(), []string{topicconfig.RemoteLogDeleteOnDisable}) {
-			if since := topicconfig.KeySince(key); version.Before(since.Major, since.Minor) {
-				settings[key] = FakeSetting{Absent: true}
-			}
-		}
-	}
-
-	if len(options.Config) > 0 {
-		opts = append(opts, kfake.BrokerConfigs(options.Config))
+	opts, err := options.kfakeOptions(wire)
+	if err != nil {
+		return nil, err
 	}
 
 	cluster, err := kfake.NewCluster(opts...)
@@ -150,7 +101,7 @@ func NewFake(options FakeOptions) (*Fake, error) {
 	}
 
 	f := &Fake{
-		Cluster: cluster, brokerConfig: options.Config, topicSettings: settings, wire: wire,
+		Cluster: cluster, brokerConfig: options.Config, topicSettings: options.topicSettings(), wire: wire,
 		messages: map[int16]string{},
 	}
 
@@ -172,6 +123,63 @@ func NewFake(options FakeOptions) (*Fake, error) {
 	}
 
 	return f, nil
+}
+
+func (o FakeOptions) kfakeOptions(wire *wire) ([]kfake.Opt, error) {
+	opts := append([]kfake.Opt{
+		kfake.NumBrokers(cmp.Or(o.Brokers, 3)), kfake.DefaultNumPartitions(1),
+		kfake.ListenFn(withLatency(wire.listen, o.Delay)),
+	}, o.Options...)
+	if o.ClusterID != "" {
+		opts = append(opts, kfake.ClusterID(o.ClusterID))
+	}
+	if len(o.Config) > 0 {
+		opts = append(opts, kfake.BrokerConfigs(o.Config))
+	}
+
+	if o.Rights != nil {
+		acls, err := aclsOf(o.Rights)
+		if err != nil {
+			return nil, err
+		}
+		// "*" is Kafka's wildcard principal.
+		opts = append(opts, kfake.EnableACLs(), kfake.User("PLAIN", "*", "unused", acls...))
+	}
+
+	if len(o.Users) > 0 {
+		opts = append(opts, kfake.EnableSASL())
+	}
+	for user, password := range o.Users {
+		opts = append(opts, kfake.Superuser("PLAIN", user, password), kfake.Superuser("SCRAM-SHA-512", user, password))
+	}
+
+	if o.Version != "" {
+		requests := kversion.FromString("v" + o.Version)
+		if requests == nil {
+			return nil, fmt.Errorf("%q is not a Kafka version", o.Version)
+		}
+		opts = append(opts, kfake.MaxVersions(requests))
+	}
+
+	return opts, nil
+}
+
+// topicSettings returns Settings, with the tiered storage settings that Version predates marked as absent.
+func (o FakeOptions) topicSettings() map[string]FakeSetting {
+	version, err := topicconfig.ParseVersion(o.Version)
+	if err != nil {
+		version = topicconfig.Version{Major: 1} // 0.x predates all of these settings
+	}
+
+	settings := map[string]FakeSetting{}
+	maps.Copy(settings, o.Settings)
+	for _, key := range append(topicconfig.TieredKeys(), topicconfig.RemoteLogDeleteOnDisable) {
+		if since := topicconfig.KeySince(key); version.Before(since.Major, since.Minor) {
+			settings[key] = FakeSetting{Absent: true}
+		}
+	}
+
+	return settings
 }
 
 // Right allows one Kafka operation on a topic, on all topics ("*"), or on the cluster ("").
