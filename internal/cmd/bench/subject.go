@@ -1,0 +1,91 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+//go:build unix
+
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"text/template"
+	"time"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+// subject is a provider to measure, with the configuration that it understands. The baseline has no binary.
+type subject struct{ name, binary, template string }
+
+const baselineTemplate = `
+variable "retention_bytes" { default = 1073741824 }
+
+resource "terraform_data" "this" {
+  count = {{.Topics}}
+  input = var.retention_bytes
+}
+`
+
+const ownTemplate = `
+terraform {
+  required_providers {
+    kafkastorage = { source = "kafkastorage/kafkastorage" }
+  }
+}
+
+provider "kafkastorage" {
+  bootstrap_servers = split(",", "{{.Servers}}")
+  tls { enabled = false }
+  storage_quota { capacity_bytes = pow(1024, 5) }
+}
+
+resource "kafkastorage_topic" "this" ` + topicsTemplate
+
+// The sandbox serves every binary under this provider's address.
+const mongeyTemplate = `
+terraform {
+  required_providers {
+    kafka = { source = "kafkastorage/kafkastorage" }
+  }
+}
+
+provider "kafka" {
+  bootstrap_servers = split(",", "{{.Servers}}")
+  tls_enabled       = false
+}
+
+resource "kafka_topic" "this" ` + topicsTemplate
+
+const topicsTemplate = `{
+  count              = {{.Topics}}
+  name               = "bench-{{.Run}}-${count.index}"
+  partitions         = 3
+  replication_factor = 3
+  config             = { "retention.bytes" = var.retention_bytes, "retention.ms" = "1209600000" }
+}
+
+variable "retention_bytes" { default = 1073741824 }
+`
+
+// install writes the configuration, and a wrapper that records the provider's resource usage in a file.
+func (s subject) install(sandbox *tftest.Sandbox, servers, usage string) error {
+	self, err := os.Executable()
+	if err != nil {
+		return err
+	}
+
+	script := fmt.Sprintf("#!/bin/sh\nexec %q %s %q %q\n", self, runProvider, usage, s.binary)
+	if err := os.WriteFile(sandbox.Provider(), []byte(script), 0o700); err != nil {
+		return err
+	}
+
+	// Each run has new topic names, because brokers take a while to delete the previous ones.
+	values := map[string]any{"Topics": *topics, "Servers": servers, "Run": time.Now().UnixNano()}
+	var configuration bytes.Buffer
+	if err := template.Must(template.New(s.name).Parse(s.template)).Execute(&configuration, values); err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(sandbox.Dir, "main.tf"), configuration.Bytes(), 0o600)
+}

@@ -1,0 +1,63 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+//go:build unix
+
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"runtime"
+	"syscall"
+	"time"
+)
+
+// sample is one command, measured.
+type sample struct {
+	wall, cpu time.Duration
+	memory    int64 // of the largest provider process, in bytes
+	requests  map[string]int
+}
+
+// measureProvider runs a provider for Terraform and appends what it took to a file: a line for each process.
+func measureProvider(usage, binary string) error {
+	provider := exec.Command(binary)
+	provider.Stdin, provider.Stdout, provider.Stderr = os.Stdin, os.Stdout, os.Stderr
+	failed := provider.Run()
+	used, ok := provider.ProcessState.SysUsage().(*syscall.Rusage)
+	if !ok {
+		return failed
+	}
+	file, err := os.OpenFile(usage, os.O_APPEND|os.O_WRONLY, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = fmt.Fprintln(file, int64(provider.ProcessState.UserTime()+provider.ProcessState.SystemTime()), used.Maxrss)
+	return errors.Join(failed, err, file.Close())
+}
+
+// readUsage adds up what the provider's processes have written.
+func (s *sample) readUsage(file string) error {
+	usage, err := os.Open(file)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = usage.Close() }()
+	for {
+		var cpu, memory int64
+		if _, err := fmt.Fscanln(usage, &cpu, &memory); errors.Is(err, io.EOF) {
+			return nil
+		} else if err != nil {
+			return err
+		}
+		if runtime.GOOS != "darwin" { // where getrusage(2) counts bytes and not KiB
+			memory *= 1024
+		}
+		s.cpu += time.Duration(cpu)
+		s.memory = max(s.memory, memory)
+	}
+}
