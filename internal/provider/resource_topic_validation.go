@@ -35,7 +35,8 @@ func (v *brokerValidator) validate(ctx context.Context, c *cluster, change plan.
 
 func (v *brokerValidator) validateCreate(ctx context.Context, c *cluster, change plan.Change) []problem.Problem {
 	client, name := v.session.client, change.After.Name
-	if !v.isEnabled(c) && !client.MayWrite(ctx, name) {
+	isOffline := v.session.settings.PlanValidation == providerconfig.ValidateOffline
+	if isOffline || c.snapshot.ReadOnly && !client.MayWrite(ctx, name) {
 		return v.notValidated(nil)
 	}
 

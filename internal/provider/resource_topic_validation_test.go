@@ -99,3 +99,15 @@ func TestValidation_AllOnClusterAllowsDeletionInKRaft(t *testing.T) {
 		}
 	}
 }
+
+func TestValidation_OfflineSendsNoRequestForNewTopics(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), `plan_validation = "offline"`))
+
+	w.Write(topic("a", 1, "") + topic("b", 1, ""))
+	w.Plan(tftest.Changes).Omits(t, "Warning")
+	if n := fake.Requests()["CreateTopics"]; n != 1 {
+		t.Errorf("%d CreateTopics requests, want only the one that reads the defaults", n)
+	}
+}
