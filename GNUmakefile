@@ -1,5 +1,4 @@
-# make build | install | fmt | lint | generate | figures | messages | test | test-race | test-versions | demo
-#    | bench [ARGS='-topics 500']
+# CONTRIBUTING.md describes the targets.
 # The tools (golangci-lint, gofumpt, tfplugindocs) are pinned in internal/tools/go.mod; Go builds
 # them on first use, which takes minutes, and keeps them in its cache.
 
@@ -10,8 +9,29 @@ default: build
 build:
 	go build .
 
-install:
-	go install .
+# Terraform and OpenTofu both search this mirror, each under its own default hostname.
+VERSION := 0.1.0
+PLUGIN_DIR := $(if $(filter Windows_NT,$(OS)),$(APPDATA)/terraform.d,$(HOME)/.terraform.d)/plugins
+ADDRESSES := registry.terraform.io/kafkastorage/kafkastorage registry.opentofu.org/kafkastorage/kafkastorage
+PLATFORM = $(shell go env GOOS)_$(shell go env GOARCH)
+BINARY = terraform-provider-kafkastorage_v$(VERSION)$(shell go env GOEXE)
+
+# The same source and Go version give the same binary, so the checksum in a lock file is valid on other machines.
+install mirror: export CGO_ENABLED := 0
+install mirror: flags := -trimpath -buildvcs=false -ldflags '-s -w -X main.version=$(VERSION)'
+
+# The copy in GOBIN is for dev_overrides.
+install: mirror
+	go install $(flags) .
+
+mirror:
+	for address in $(ADDRESSES); do \
+		go build $(flags) -o "$(PLUGIN_DIR)/$$address/$(VERSION)/$(PLATFORM)/$(BINARY)" . || exit; \
+	done
+
+uninstall:
+	for address in $(ADDRESSES); do rm -rf "$(PLUGIN_DIR)/$$address"; done
+	go clean -i .
 
 fmt:
 	$(TOOL) gofumpt -w .
@@ -39,9 +59,9 @@ test:
 # The race detector, where calls share state. By GOFLAGS it is also in the provider that the tests build for Terraform.
 test-race: export GOFLAGS := $(shell go env GOFLAGS) -race
 test-race: export GORACE := halt_on_error=1 atexit_sleep_ms=0
-test-race: tests := Server|Requests|TopicList|Quota_Refuses|Access_(Grants|Moves|Reports)|Validation|Docs_AccessModule
+test-race: tests := Server|Requests|TopicList|Quota_Refuses|StorageLimit_Counts|Access_(Grants|Moves|Reports)|Validation|Docs_AccessModule
 test-race:
-	@.ci/test -tags= ./internal/kafka ./internal/quota
+	@.ci/test -tags= ./internal/kafka
 	@.ci/terraform any .ci/test -tags= -run '^Test($(tests))' ./internal/provider
 
 # Runs the tests that depend on a version: on the oldest and newest Terraform, on OpenTofu, and on older Kafka.
@@ -64,5 +84,5 @@ demo:
 bench:
 	@.ci/terraform any go run ./internal/cmd/bench $(ARGS)
 
-.PHONY: default build install fmt lint generate figures messages demo bench
+.PHONY: default build install mirror uninstall fmt lint generate figures messages demo bench
 .PHONY: test test-race test-versions test-oldest test-newest test-tofu test-tofu-1.11

@@ -304,3 +304,29 @@ this plan adds 132460314624 bytes of reserved storage, more than 107374182400
 		}
 	}
 }
+
+// The guide works as written after make install, with an empty home directory and no CLI configuration.
+func TestDocs_GettingStarted(t *testing.T) {
+	t.Parallel()
+	home := t.TempDir()
+	// The default build flags reuse the build cache of the other tests.
+	install := exec.CommandContext(t.Context(), "make", "-C", root, "install", "flags=-buildvcs=false", "CGO_ENABLED=",
+		"PLUGIN_DIR="+filepath.Join(home, ".terraform.d", "plugins"), "GOBIN="+home)
+	if output, err := install.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, output)
+	}
+
+	page, fake := docs("guides/getting-started.md"), kafkatest.StartFake(t, tieredFake())
+	configuration, outputs := blocksOf(page, "hcl")[0], blocksOf(page, "text")
+	w := tftest.NewWorkspace(t, "")
+	w.Env["HOME"], w.Env["TF_CLI_CONFIG_FILE"] = home, ""
+
+	writeExample(w, fake, configuration)
+	w.MustRun(tftest.Success, "init")
+	w.Plan(tftest.Failure).Contains(t, titleLimit, outputs[0])
+
+	writeExample(w, fake, strings.Replace(configuration, "= 12", "= 3", 1))
+	corrected := w.Plan(tftest.Changes)
+	corrected.Contains(t, outputs[1])
+	corrected.Omits(t, "Warning")
+}
