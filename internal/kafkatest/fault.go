@@ -11,31 +11,26 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Fault makes the fake answer a request with an error instead of doing it. It is
-// written with Kafka's own names, so that tests outside this package need no client
-// library.
+// Fault makes the fake reject requests. It uses Kafka's names, so that tests do not need a client library.
 type Fault struct {
 	// Request is Kafka's name of the request, such as CreateTopics.
 	Request string
-	// Topic is the topic that is struck; empty strikes all.
+	// Topic restricts the fault to one topic, unless it is empty.
 	Topic string
 	// Code is Kafka's name of the error, such as POLICY_VIOLATION.
 	Code string
-	// Message is what the broker says with it, from here on with each error of that code.
-	// Only answers to what creates or changes topics carry words.
+	// Message is the error message for this code from now on. Only responses to topic changes include it.
 	Message string
-	// Writes strikes only requests that change something: none with validate-only.
-	// Probes strikes only those with validate-only.
+	// Writes restricts the fault to requests without validate-only, and Probes to those with it.
 	Writes, Probes bool
-	// Skip is how many requests that the fault could strike pass before the first is struck.
+	// Skip is the number of matching requests that succeed before the first failure.
 	Skip int
-	// Times is how many requests are struck; 0 means all, until the fault is removed.
+	// Times is the number of failures. With 0, requests fail until the fault is removed.
 	Times int
 }
 
-// Fail installs a fault and returns what removes it and says how many requests it
-// has struck. Answers to DescribeConfigs of
-// topics are out of its reach where the fake has broker settings of its own.
+// Fail installs a fault. The returned function removes it and returns the number of failed requests. If the fake has
+// its own broker settings, DescribeConfigs requests for topics are not affected.
 func (f *Fake) Fail(tb testing.TB, fault Fault) (remove func() (struck int)) {
 	tb.Helper()
 	strike := kfake.Fault{
@@ -63,8 +58,7 @@ func (f *Fake) Fail(tb testing.TB, fault Fault) (remove func() (struck int)) {
 	}
 }
 
-// when picks the requests that are struck. The cluster asks once for each topic of a
-// request, and on one goroutine.
+// when selects the requests that fail. kfake calls it once for each topic of a request, from a single goroutine.
 func (fault Fault) when() func(kmsg.Request) bool {
 	var last kmsg.Request
 	seen := 0
@@ -80,12 +74,12 @@ func (fault Fault) when() func(kmsg.Request) bool {
 	}
 }
 
-// picks says whether a request is one of those that are meant.
+// picks reports whether a request passes the Writes and Probes filters.
 func picks(request kmsg.Request, writes, probes bool) bool {
 	return !writes && !probes || validateOnly(request) == probes
 }
 
-// maxErrorCode is beyond Kafka's table of errors, which has holes.
+// maxErrorCode is an upper bound for Kafka's error codes, which are not contiguous.
 const maxErrorCode = 1000
 
 // requestKey finds a request by name.
@@ -112,7 +106,7 @@ func errorNamed(tb testing.TB, name string) *kerr.Error {
 	return nil
 }
 
-// addWords puts the broker's words beside the errors of an answer; kfake has none.
+// addWords adds the configured error messages to a response, because kfake sends none.
 func (f *Fake) addWords(response kmsg.Response) (changed bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

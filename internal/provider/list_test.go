@@ -19,21 +19,21 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// schemas are what the provider tells Terraform about itself.
+// schemas returns an unconfigured provider server and its schemas.
 func schemas(t *testing.T) (tfprotov6.ProviderServer, *tfprotov6.GetProviderSchemaResponse) {
 	t.Helper()
 	server, err := factories["kafkastorage"]()
 	if err != nil {
 		t.Fatal(err)
 	}
-	answer, err := server.GetProviderSchema(t.Context(), &tfprotov6.GetProviderSchemaRequest{})
+	response, err := server.GetProviderSchema(t.Context(), &tfprotov6.GetProviderSchemaRequest{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return server, answer
+	return server, response
 }
 
-// encoded is a block with these attributes; all others are null.
+// encoded encodes a block with the given attributes. All others are null.
 func encoded(t *testing.T, schema *tfprotov6.Schema, attributes map[string]tftypes.Value) *tfprotov6.DynamicValue {
 	t.Helper()
 	object, ok := schema.ValueType().(tftypes.Object)
@@ -54,11 +54,11 @@ func encoded(t *testing.T, schema *tfprotov6.Schema, attributes map[string]tftyp
 	return &value
 }
 
-// listed runs a list block as Terraform from 1.14 on does, so that older ones test it too, and
-// returns the names that it shows, and how much it has to say.
+// listed calls a list resource directly, so that tests do not need Terraform 1.14. It returns the display names and the
+// number of diagnostics.
 func listed(t *testing.T, fake *kafkatest.Fake, kind string, limit int64,
 	config map[string]tftypes.Value,
-) (names []string, said int) {
+) (names []string, diagnostics int) {
 	t.Helper()
 	server, schema := connected(t, fake)
 	lists, ok := server.(tfprotov6.ListResourceServer)
@@ -73,7 +73,7 @@ func listed(t *testing.T, fake *kafkatest.Fake, kind string, limit int64,
 		t.Fatal(err)
 	}
 	for one := range stream.Results {
-		said += len(one.Diagnostics)
+		diagnostics += len(one.Diagnostics)
 		if one.Identity == nil && len(one.Diagnostics) > 0 {
 			continue
 		}
@@ -82,11 +82,10 @@ func listed(t *testing.T, fake *kafkatest.Fake, kind string, limit int64,
 		}
 		names = append(names, one.DisplayName)
 	}
-	return names, said
+	return names, diagnostics
 }
 
-// The search finds topics, or tiered topics, by name, as many as are asked for; internal ones only
-// when they are, and it says once what may not be read. It costs no request for each topic.
+// Internal topics are opt-in, unreadable topics cause one diagnostic, and there is no request per topic.
 func TestTopicList_FindsByName(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "orders.plain", 1, nil)
@@ -118,9 +117,9 @@ func TestTopicList_FindsByName(t *testing.T) {
 		}
 	}
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Topic: "audit", Code: "TOPIC_AUTHORIZATION_FAILED"})
-	got, said := listed(t, fake, "kafkastorage_topic", 0, nil)
-	if !slices.Equal(got, []string{"orders.off", "orders.plain", "orders.tiered"}) || said != 1 {
-		t.Error(got, said)
+	got, diagnostics := listed(t, fake, "kafkastorage_topic", 0, nil)
+	if !slices.Equal(got, []string{"orders.off", "orders.plain", "orders.tiered"}) || diagnostics != 1 {
+		t.Error(got, diagnostics)
 	}
 
 	for i := range 300 {
@@ -133,7 +132,6 @@ func TestTopicList_FindsByName(t *testing.T) {
 	}
 }
 
-// The same through terraform query, where Terraform is new enough.
 func TestTopicList_Query(t *testing.T) {
 	onNewest(t)
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})

@@ -10,11 +10,11 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 )
 
-// nameUse knows which topics the calls of this process keep, leave and take. A provider never learns the addresses of
-// its resources, so a renamed block looks like one topic that is deleted and another of the same name that is created.
-// Terraform may run the two in either order, and the records are lost.
+// nameUse tracks the topic names that this process has planned, refreshed, created and deleted. A provider never learns
+// resource addresses, so a renamed block looks like a deletion and a creation of the same topic. Terraform may run them
+// in either order, which loses the records.
 //
-// The rule: each resource uses its names once. A name that is used twice is an error, whichever call comes second.
+// Each resource therefore registers its names once, and a second registration of a name is an error.
 type nameUse struct {
 	mu      sync.Mutex
 	used    map[string]bool // by a plan call
@@ -32,7 +32,7 @@ func newNameUse() *nameUse {
 	}
 }
 
-// note adds a name to one of the sets, and says whether it is in another one.
+// note adds a name to set, and reports whether it was in other.
 func (n *nameUse) note(name string, set, other map[string]bool) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -41,23 +41,23 @@ func (n *nameUse) note(name string, set, other map[string]bool) bool {
 	return was
 }
 
-// use notes that a plan call uses a name, and says whether another one does already.
+// use registers a planned name, and reports whether another resource has already done so.
 func (n *nameUse) use(name string) (twice bool) { return n.note(name, n.used, n.used) }
 
-// noteRead notes that Terraform has refreshed a resource of that name: it manages it.
+// noteRead records that Terraform has refreshed, and therefore manages, a topic.
 func (n *nameUse) noteRead(name string) { n.note(name, n.read, n.read) }
 
-// beginCreate notes that a create begins, and says whether a delete has begun before it.
+// beginCreate records the start of a create, and reports whether a delete started before it.
 func (n *nameUse) beginCreate(name string) (deleted bool) { return n.note(name, n.created, n.deleted) }
 
-// beginDelete notes that a delete begins, and says whether a create has begun before it.
+// beginDelete records the start of a delete, and reports whether a create started before it.
 func (n *nameUse) beginDelete(name string) (created bool) { return n.note(name, n.deleted, n.created) }
 
 func (n *nameUse) wasRead(name string) bool { return n.has(name, n.read) }
 
 func (n *nameUse) wasCreated(name string) bool { return n.has(name, n.created) }
 
-// refreshes says that Terraform has refreshed a resource in this process.
+// refreshes reports whether Terraform has refreshed a topic in this process.
 func (n *nameUse) refreshes() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -70,12 +70,12 @@ func (n *nameUse) has(name string, set map[string]bool) bool {
 	return set[name]
 }
 
-// keeps says, with a warning, that a delete has to leave its name alone, because a create of this apply has it.
+// keeps reports whether a delete must be skipped because this apply has created the topic. If so, it adds a warning.
 func (n *nameUse) keeps(name string, diags *diag.Diagnostics) bool {
 	if !n.beginDelete(name) {
 		return false
 	}
-	diags.AddWarning("Topic was kept", fmt.Sprintf("%q now belongs to another resource of this apply, so nothing of "+
-		"it was deleted.", name))
+	diags.AddWarning("Topic was kept", fmt.Sprintf("%q now belongs to another resource in this apply, so it was "+
+		"not deleted.", name))
 	return true
 }

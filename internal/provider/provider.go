@@ -19,10 +19,10 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 )
 
-// Address is where the registry serves the provider.
+// Address is the provider's source address in the Terraform Registry.
 const Address = "registry.terraform.io/kafkastorage/kafkastorage"
 
-// typePrefix is the first part of every resource's and data source's name.
+// typePrefix is the prefix of all resource and data source types.
 const typePrefix = "kafkastorage"
 
 var (
@@ -31,12 +31,11 @@ var (
 	_ provider.ProviderWithListResources = (*kafkastorageProvider)(nil)
 )
 
-// kafkastorageProvider is the provider of one process.
 type kafkastorageProvider struct {
 	version string
 }
 
-// New returns what the plugin server starts: a provider of the given version.
+// New returns a factory for the provider with the given version.
 func New(version string) func() provider.Provider {
 	return func() provider.Provider {
 		return &kafkastorageProvider{version: version}
@@ -52,12 +51,11 @@ func (p *kafkastorageProvider) Metadata(
 	resp.Version = p.version
 }
 
-// Schema is the provider block.
 func (p *kafkastorageProvider) Schema(_ context.Context, _ provider.SchemaRequest, resp *provider.SchemaResponse) {
 	resp.Schema = providerconfig.Schema()
 }
 
-// Configure reads the provider block and makes the session. It does no I/O.
+// Configure reads the provider block and creates the session. It does not connect to the cluster.
 func (p *kafkastorageProvider) Configure(
 	ctx context.Context,
 	req provider.ConfigureRequest,
@@ -109,7 +107,6 @@ func (p *kafkastorageProvider) DataSources(context.Context) []func() datasource.
 	}
 }
 
-// ListResources lists what terraform query can find.
 func (p *kafkastorageProvider) ListResources(context.Context) []func() list.ListResource {
 	return []func() list.ListResource{
 		newTopicListResource, newTieredStorageListResource, newScramCredentialListResource, newClientQuotaListResource,

@@ -27,8 +27,8 @@ type reporter struct {
 	told    map[string]bool
 }
 
-// report turns problems into diagnostics: the errors, or the warnings where there is no error. attribute finds where a
-// setting or attribute is in the resource at hand. Errors also say what this run has changed already.
+// report converts the errors to diagnostics, or the warnings if there is no error. attribute maps a problem's location
+// to a path in the resource. Errors also list the changes that this run has already made.
 func (r *reporter) report(problems []problem.Problem, attribute func(at string) path.Path) diag.Diagnostics {
 	failed := hasError(problems)
 	showsAdvice := r.session.settings.Advice && !r.session.applies() // an apply would repeat the plan's advice
@@ -62,15 +62,17 @@ func diagnostics(problems []problem.Problem, attribute func(at string) path.Path
 	return diags
 }
 
-// changesSoFar is what this run has done before it failed.
+// changesSoFar describes the changes that this run has made.
 func (r *reporter) changesSoFar() string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	const shown = 3
-	more := ""
 	if len(r.changes) == 0 {
 		return ""
-	} else if len(r.changes) > shown {
+	}
+
+	const shown = 3
+	more := ""
+	if len(r.changes) > shown {
 		more = fmt.Sprintf(" and %d more", len(r.changes)-shown)
 	}
 	return fmt.Sprintf(
@@ -80,13 +82,13 @@ func (r *reporter) changesSoFar() string {
 	)
 }
 
-// unreachable explains why the cluster cannot be used: once in full, then in a line, because hundreds of copies would
-// hide the cause.
+// unreachable reports a connection failure. Only the first has details, because hundreds of copies would hide the
+// cause.
 func (r *reporter) unreachable(err error) diag.Diagnostics {
 	return r.report(r.connectionFailure(err), topicAttribute)
 }
 
-// unreachableOnce is the same for refreshing and planning a resource, where one error ends the run.
+// unreachableOnce reports only the first connection failure, which is enough to end a refresh or a plan.
 func (r *reporter) unreachableOnce(err error) diag.Diagnostics {
 	if found := connectionProblem(err, r.session.settings); r.isFirst(found.Title) {
 		return r.report([]problem.Problem{found}, topicAttribute)
@@ -102,12 +104,11 @@ func (r *reporter) connectionFailure(err error) []problem.Problem {
 	return []problem.Problem{found}
 }
 
-// hasError says that one of the problems refuses the change.
 func hasError(problems []problem.Problem) bool {
 	return slices.ContainsFunc(problems, func(p problem.Problem) bool { return p.Severity == problem.Error })
 }
 
-// recordChange notes what this process has done to a topic or user, for the message of a later failure.
+// recordChange logs a change and remembers it for the message of a later failure.
 func (r *reporter) recordChange(ctx context.Context, what, name string) {
 	tflog.Info(ctx, "Cluster changed", map[string]any{"change": what, "name": name})
 	r.mu.Lock()
@@ -115,23 +116,23 @@ func (r *reporter) recordChange(ctx context.Context, what, name string) {
 	r.changes = append(r.changes, fmt.Sprintf("%s %q", what, name))
 }
 
-// hasChanged says that this process has changed the cluster, so that its first reading is out of date.
+// hasChanged reports whether this process has changed the cluster, which makes its snapshot stale.
 func (r *reporter) hasChanged() bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return len(r.changes) > 0
 }
 
-// isFirst says that something which concerns the whole cluster has not been told yet by this process.
+// isFirst returns true the first time it is called with a title.
 func (r *reporter) isFirst(title string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	told := r.told[title]
+	seen := r.told[title]
 	r.told[title] = true
-	return !told
+	return !seen
 }
 
-// unreadable is a topic that cannot be read, which never means that it is gone.
+// unreadable reports a topic that cannot be read. That never implies that it was deleted.
 func (r *reporter) unreadable(name string, err error) diag.Diagnostic {
 	return diag.NewErrorDiagnostic(
 		"Topic cannot be read",
@@ -139,19 +140,19 @@ func (r *reporter) unreadable(name string, err error) diag.Diagnostic {
 	)
 }
 
-// shortenRepeats shortens what concerns the whole cluster and has been told already: an error to a line, a warning to
-// nothing.
+// shortenRepeats shortens a cluster-wide error that has been reported before, and drops such a warning.
 func (r *reporter) shortenRepeats(problems []problem.Problem) []problem.Problem {
 	if len(problems) == 0 || r.isFirst(fmt.Sprint(problems[0].Title, problems[0].Severity)) {
 		return problems
-	} else if !hasError(problems) {
+	}
+	if !hasError(problems) {
 		return nil
 	}
 	problems[0].Detail = "See the first error with this title."
 	return problems
 }
 
-// onlyFirst are problems that concern the whole cluster, unless they have been told: one error ends a plan.
+// onlyFirst drops cluster-wide problems that have been reported before.
 func (r *reporter) onlyFirst(problems []problem.Problem) []problem.Problem {
 	if len(problems) > 0 && r.isFirst(problems[0].Title) {
 		return problems

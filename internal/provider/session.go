@@ -22,11 +22,11 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
-// session is what one provider configuration shares between all calls of its process: the client, the first reading of
-// the cluster, the ledger, and what has been planned and changed so far. It is safe for concurrent use.
+// session is the state that all calls to one configured provider share: the client, the cluster snapshot and the
+// changes planned so far. It is safe for concurrent use.
 type session struct {
 	settings      providerconfig.Settings
-	client        *kafka.Client // nil where no servers are configured, or they are not known yet
+	client        *kafka.Client // nil if the bootstrap servers are missing or unknown
 	mayBeApplying bool          // see applies
 	topics        *nameUse      // of kafkastorage_topic
 	tiers         *nameUse      // of kafkastorage_topic_tiered_storage
@@ -48,7 +48,7 @@ type session struct {
 	planned map[string]planned
 }
 
-// planned is what the calls of a topic's two resources have planned so far.
+// planned is what the topic resource and the tiered storage resource have planned for one topic.
 type planned struct {
 	topic     *plan.Change
 	tiers     *plan.Tiers
@@ -56,10 +56,9 @@ type planned struct {
 	tierKeys  []string // settings that the tiered resource manages
 }
 
-// errNoServers says that nothing tells where the cluster is.
 var errNoServers = errors.New("no bootstrap servers are configured")
 
-// newSession makes a session without touching the network.
+// newSession creates a session. It does not connect to the cluster.
 func newSession(settings providerconfig.Settings, version string, mayBeApplying bool) (*session, error) {
 	s := &session{
 		settings:      settings,
@@ -92,15 +91,15 @@ func newSession(settings providerconfig.Settings, version string, mayBeApplying 
 	return s, nil
 }
 
-// configure takes the session from what the provider hands to its resources and data sources. Terraform validates
-// without configuring the provider, so there may be none.
+// configure extracts the session from the provider data. There is none during validation, for which Terraform does not
+// configure the provider.
 func configure(data any, into **session) {
 	if shared, ok := data.(*session); ok {
 		*into = shared
 	}
 }
 
-// open returns the process's first reading of the cluster.
+// open returns the cluster snapshot, which is taken once for each process.
 func (s *session) open(ctx context.Context) (*cluster, error) {
 	if s.client == nil {
 		return nil, errNoServers
@@ -133,7 +132,7 @@ func (s *session) applies() bool {
 	return s.mayBeApplying && !s.topics.refreshes() && !s.hasRefreshed.Load()
 }
 
-// plan records what a call plans for a topic, and returns all that is planned for it so far.
+// plan records a planned change of a topic, and returns everything planned for it so far.
 func (s *session) plan(topic string, record func(*planned)) planned {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -143,14 +142,14 @@ func (s *session) plan(topic string, record func(*planned)) planned {
 	return p
 }
 
-// plannedSoFar is what the calls of a topic's resources have planned.
+// plannedSoFar returns everything planned for a topic so far.
 func (s *session) plannedSoFar(topic string) planned {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.planned[topic]
 }
 
-// find looks a topic up in the first reading. Not found means that the cluster says so, not that it is hidden.
+// find looks a topic up in the snapshot. A topic that the principal may not read is an error, not a missing topic.
 func (s *session) find(ctx context.Context, c *cluster, name string) (kafka.Topic, bool, diag.Diagnostics) {
 	if topic, ok := c.snapshot.Topics[name]; ok {
 		return topic, true, nil
@@ -172,8 +171,8 @@ func (s *session) find(ctx context.Context, c *cluster, name string) (kafka.Topi
 	return kafka.Topic{}, false, diag.Diagnostics{s.reporter.unreadable(name, err)}
 }
 
-// findNow looks a topic up for a data source. Once this process has written, and for a name that the first reading does
-// not hold, it asks anew: what Terraform has put off until apply is to show what the apply has made.
+// findNow looks a topic up for a data source. It reads the topic again if the snapshot lacks it or this process has
+// made changes, so that a read deferred to the apply sees the result of the apply.
 func (s *session) findNow(ctx context.Context, c *cluster, name string) (kafka.Topic, bool, diag.Diagnostics) {
 	if topic, ok := c.snapshot.Topics[name]; ok && !s.reporter.hasChanged() {
 		return topic, true, nil
@@ -188,13 +187,13 @@ func (s *session) findNow(ctx context.Context, c *cluster, name string) (kafka.T
 	return topic, err == nil, nil
 }
 
-// moving says whether replicas of a topic are being moved. Without an answer it says no: the next plan shows more.
+// moving reports whether a reassignment of the topic is in progress. If the request fails, it returns false.
 func (s *session) moving(ctx context.Context, topic string) bool {
 	moves, err := s.client.Moves(ctx)
 	return err == nil && len(moves[topic]) > 0
 }
 
-// usage is what is known of a topic's size and rate. It is for what is shown, never for a plan.
+// usage returns a topic's measured size and write rate. They are for display and must not enter planned values.
 func (s *session) usage(ctx context.Context, c *cluster, topic string) storagelimit.Usage {
 	disks, err := s.client.Disks(ctx)
 	stored, listed := disks.Topics[topic]
@@ -204,7 +203,7 @@ func (s *session) usage(ctx context.Context, c *cluster, topic string) storageli
 	return storagelimit.UsageOf(&c.Cluster, topic, stored, s.client.Offsets(ctx)[topic])
 }
 
-// checkOwner refuses a setting that both resources of a topic manage: each would undo the other.
+// checkOwner rejects a setting that both resources of a topic manage, because each would undo the other.
 func (p planned) checkOwner(topic string) []problem.Problem {
 	for _, key := range p.topicKeys {
 		if slices.Contains(p.tierKeys, key) {

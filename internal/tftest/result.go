@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// Result is what a command came to.
+// Result is the exit code and output of a command.
 type Result struct {
 	Code int
 	Text string
@@ -23,14 +23,13 @@ var (
 	blanks = regexp.MustCompile(`\s+`)
 )
 
-// plain drops the frame that Terraform draws around diagnostics, and the warning
-// about the development build that every command prints.
+// plain removes the frames around diagnostics, and the warning about development overrides.
 func plain(text string) string {
 	text = margin.ReplaceAllString(text, "")
 	return overrideWarning.ReplaceAllString(text, "")
 }
 
-// Flat is the text with every run of blanks as one, because Terraform wraps lines.
+// Flat returns the output with whitespace collapsed, because Terraform wraps lines.
 func (o Result) Flat() string {
 	return blanks.ReplaceAllString(o.Text, " ")
 }
@@ -56,7 +55,7 @@ func (o Result) Omits(t *testing.T, texts ...string) {
 	}
 }
 
-// Count counts a text in the output.
+// Count returns the number of occurrences of a text in the output.
 func (o Result) Count(text string) int {
 	return strings.Count(o.Flat(), text)
 }

@@ -19,15 +19,14 @@ import (
 
 const module = "github.com/kafkastorage/terraform-provider-kafkastorage"
 
-// Sandbox is a temporary folder in which the demo and the benchmark run Terraform. It has the configuration and the
-// provider's executable.
+// Sandbox is a temporary directory in which the demo and the benchmark run Terraform. It contains the configuration and
+// the provider executable.
 type Sandbox struct {
 	Dir string
 	env []string
 }
 
-// NewSandbox makes the folder; the caller removes Dir. The environment variables that steer Kafka, Terraform or the
-// provider are replaced by env.
+// NewSandbox creates the directory; the caller removes Dir. env replaces all Kafka, Terraform and provider variables.
 func NewSandbox(env ...string) (*Sandbox, error) {
 	if _, err := exec.LookPath("terraform"); err != nil {
 		return nil, errors.New("terraform is not on PATH: make finds OpenTofu too, or builds one")
@@ -65,7 +64,7 @@ func BuildProvider(ctx context.Context, file string) error {
 	return nil
 }
 
-// Terraform runs one command to its end and returns its exit code, which is an error only where it is -1.
+// Terraform runs a command and returns its exit code. A non-zero exit code is not an error.
 func (w *Sandbox) Terraform(ctx context.Context, args ...string) (stdout, stderr string, code int, err error) {
 	command := exec.CommandContext(ctx, "terraform", args...)
 	command.Dir, command.Env = w.Dir, w.env

@@ -36,7 +36,7 @@ type State struct {
 	}
 }
 
-// StateOf returns a resource's values in the state, or nil where it is not there.
+// StateOf returns a resource's values in the state, or nil if it is absent.
 func (w *Workspace) StateOf(address string) map[string]any {
 	w.T.Helper()
 	var s State
@@ -59,7 +59,7 @@ func (w *Workspace) ExpectState(address string, want map[string]string) {
 	}
 }
 
-// Outputs applies and returns what the outputs hold.
+// Outputs applies the configuration and returns the output values.
 func (w *Workspace) Outputs() map[string]any {
 	w.T.Helper()
 	w.Apply(Success)
@@ -72,7 +72,7 @@ func (w *Workspace) Outputs() map[string]any {
 	return values
 }
 
-// PickJSON keeps some keys, as text.
+// PickJSON returns the values of the given keys as JSON.
 func PickJSON(values map[string]any, keys ...string) map[string]string {
 	picked := map[string]string{}
 	for _, key := range keys {

@@ -54,11 +54,11 @@ type Workspace struct {
 	T   *testing.T
 	Dir string
 	Env map[string]string
-	// Header comes before every configuration that is written: the provider block, mostly.
+	// Header is prepended to every configuration, and usually contains the provider block.
 	Header string
 }
 
-// NewWorkspace writes a configuration into a folder of its own.
+// NewWorkspace writes a configuration into a new temporary directory.
 func NewWorkspace(t *testing.T, configuration string) *Workspace {
 	t.Helper()
 	provider, err := ProviderDir()
@@ -80,7 +80,7 @@ func NewWorkspace(t *testing.T, configuration string) *Workspace {
 	return w
 }
 
-// WithProvider is a workspace whose configurations all begin with head.
+// WithProvider returns a workspace with the given [Workspace.Header].
 func WithProvider(t *testing.T, head string) *Workspace {
 	t.Helper()
 	w := NewWorkspace(t, head)
@@ -88,7 +88,7 @@ func WithProvider(t *testing.T, head string) *Workspace {
 	return w
 }
 
-// RequiredProviders is what a module needs to find the provider.
+// RequiredProviders is the block that declares the provider in a module.
 const RequiredProviders = `terraform {
   required_providers {
     kafkastorage = { source = "kafkastorage/kafkastorage" }
@@ -105,7 +105,7 @@ func (w *Workspace) Write(configuration string) {
 	}
 }
 
-// Process is a command that has not ended.
+// Process is a running command.
 type Process struct {
 	Command *exec.Cmd
 	output  bytes.Buffer
@@ -118,7 +118,7 @@ func (w *Workspace) Start(arguments ...string) *Process {
 	return w.StartProgram("terraform", arguments...)
 }
 
-// StartProgram starts any command where terraform would run.
+// StartProgram starts any program in the workspace's directory and environment.
 func (w *Workspace) StartProgram(name string, arguments ...string) *Process {
 	w.T.Helper()
 	ctx, cancel := context.WithTimeout(w.T.Context(), commandTimeout)
@@ -180,8 +180,7 @@ func (w *Workspace) Destroy(code int, more ...string) Result {
 	return w.Apply(code, append([]string{"-destroy"}, more...)...)
 }
 
-// Converge applies a configuration and plans again, which must find nothing to do and
-// have nothing to say.
+// Converge applies a configuration, and asserts that the next plan has neither changes nor warnings.
 func (w *Workspace) Converge(configuration string) {
 	w.T.Helper()
 	w.Write(configuration)
@@ -189,7 +188,7 @@ func (w *Workspace) Converge(configuration string) {
 	w.Plan(NoChanges).Omits(w.T, "Warning")
 }
 
-// ExpectError plans a configuration that is refused with one error: its title, and more texts.
+// ExpectError asserts that the plan of a configuration fails with exactly one error, which has the title and texts.
 func (w *Workspace) ExpectError(configuration, title string, texts ...string) Result {
 	w.T.Helper()
 	w.Write(configuration)
@@ -217,7 +216,7 @@ func (w *Workspace) WriteFiles(files map[string]string) {
 	}
 }
 
-// ConvergeWithWarnings applies a configuration and plans again, which must find nothing to do.
+// ConvergeWithWarnings applies a configuration, and asserts that the next plan has no changes.
 func (w *Workspace) ConvergeWithWarnings(configuration string) {
 	w.T.Helper()
 	w.Write(configuration)
