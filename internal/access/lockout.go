@@ -125,13 +125,7 @@ func (c Caller) checkLockOut(t transition, mayEndEmpty bool) []problem.Problem {
 	denies := t.after.Difference(t.before).Filter(func(acl ACL) bool {
 		return acl.Deny && c.isSubjectOf(acl) && (acl.includes("alter") || acl.includes("describe"))
 	})
-	fix := fmt.Sprintf("Grant these permissions first, in a separate apply:\n  principal = %q\n"+
-		"  cluster   = [\"alter\", \"describe_configs\"]\n"+
-		"To keep ACLs but stop managing them, use a removed block.", c.Principal)
-	if len(denies) > 0 {
-		fix = "Deny ACLs take precedence over allow ACLs. Restrict these to other principals:" +
-			problem.List(denies.Sorted())
-	}
+	fix := c.lockOutFix(t, denies)
 
 	mayReopen := mayEndEmpty && t.fallback != DefaultDeny
 	deniesItself := len(denies) > 0 && len(t.before) > 0 // at best pointless, so it needs no proof
@@ -152,6 +146,20 @@ func (c Caller) checkLockOut(t transition, mayEndEmpty bool) []problem.Problem {
 }
 
 const titleMayLockOut = "Terraform may lock itself out"
+
+func (c Caller) lockOutFix(t transition, denies Set) string {
+	switch {
+	case len(denies) > 0:
+		return "Deny ACLs take precedence over allow ACLs. Restrict these to other principals:" +
+			problem.List(denies.Sorted())
+	case len(t.before) == 0: // a first cluster ACL for the caller alone could lock out the brokers
+		return "It needs alter and describe_configs on the cluster. To grant them without stopping replication, " +
+			seeGuide + "."
+	}
+	return fmt.Sprintf("Grant these permissions first, in a separate apply:\n  principal = %q\n"+
+		"  cluster   = [\"alter\", \"describe_configs\"]\n"+
+		"To keep ACLs but stop managing them, use a removed block.", c.Principal)
+}
 
 func (c Caller) checkConfigAccess(t transition) []problem.Problem {
 	if t.loss(c.Principal, "describe_configs") == lossNone {

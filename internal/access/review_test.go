@@ -100,7 +100,7 @@ func TestMessages_LockOut(t *testing.T) {
 		{restricted, DefaultMayAllow, reviewCase{removed: alter, added: "b alter cluster"}, certain},
 		{restricted, DefaultUnknown, reviewCase{removed: alter}, possible},
 		{undetermined, DefaultDeny, reviewCase{removed: "tf all cluster"}, possible},
-		{undetermined, DefaultUnknown, reviewCase{added: "b idempotent_write cluster"}, possible},
+		{undetermined, DefaultUnknown, reviewCase{added: "b idempotent_write cluster"}, "Securing a default"},
 		{undetermined, DefaultUnknown, reviewCase{added: alter}, "describe_configs"},
 		{Caller{"User:tf", Exempt}, DefaultDeny, reviewCase{removed: alter, added: "!* all topics *"}, ""},
 		{Caller{}, DefaultDeny, reviewCase{removed: alter}, "User:tf loses"},

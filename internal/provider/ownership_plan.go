@@ -174,8 +174,8 @@ func (o *ownership[K]) describe(found map[overlap][]K) []problem.Problem {
 	case len(transfers) > 0:
 		return []problem.Problem{problem.Warnf("", "The "+o.noun+" may be missing briefly",
 			"The following moves to another resource and exists after the apply, but Terraform may delete it "+
-				"before it is created again. To avoid the gap, make the old resource depend on the new one, or "+
-				"replace it with a removed block.%s", problem.List(transfers))}
+				"before it is created again. To avoid the gap, make the old resource depend on the new one. If "+
+				"all its objects move, use a removed block instead.%s", problem.List(transfers))}
 	}
 	return nil
 }
