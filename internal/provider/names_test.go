@@ -15,7 +15,6 @@ import (
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
-	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
@@ -247,25 +246,16 @@ func TestNames_ARenamedBlockIsRefusedAfterAnUpdate(t *testing.T) {
 	w.Plan(tftest.Failure).Contains(t, "Error: "+titleTwice, "moved {")
 }
 
-// Stacks allow deferrals in plans too, so that a plan looks like an apply until it refreshes something.
+// Stacks allow deferrals in plans too, so a first plan looks like an apply.
 func TestNames_APlanOfAStackRefusesATopicThatExists(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, nil)
-	fake.CreateTopic(t, "managed", 1, nil)
 	t.Setenv("KAFKASTORAGE_BOOTSTRAP_SERVERS", fake.Bootstrap())
 	t.Setenv("KAFKASTORAGE_TLS_ENABLED", "false")
 	server, schema := schemas(t)
 	_, err := server.ConfigureProvider(t.Context(), &tfprotov6.ConfigureProviderRequest{
 		Config:             encoded(t, schema.Provider, nil),
 		ClientCapabilities: &tfprotov6.ConfigureProviderClientCapabilities{DeferralAllowed: true},
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, err = server.ReadResource(t.Context(), &tfprotov6.ReadResourceRequest{
-		TypeName: topicKind, CurrentState: encoded(t, schema.ResourceSchemas[topicKind], map[string]tftypes.Value{
-			"name": tftypes.NewValue(tftypes.String, "managed"),
-		}),
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -293,4 +283,27 @@ resource "terraform_data" "after" {
 	w.Apply(tftest.Failure, "-replace="+topicT).
 		Contains(t, "remove create_before_destroy, here or in a resource that refers to it")
 	w.Plan(tftest.NoChanges)
+}
+
+// Without the plan's marker, the apply cannot tell such a replacement from a new resource. It must keep the topic, and
+// the documented recovery must work.
+func TestNames_CreateBeforeDestroyWithoutMarkerKeepsTopic(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	w := tftest.NewWorkspace(t, plainKafka(fake)+topic("t", 1, "lifecycle { create_before_destroy = true }"))
+	w.Apply(tftest.Success)
+	w.Plan(tftest.Changes, "-replace="+topicT, "-out=saved")
+	if err := os.RemoveAll(filepath.Join(w.Dir, ".terraform")); err != nil {
+		t.Fatal(err)
+	}
+
+	w.Apply(tftest.Failure, "saved").Contains(t, "Error: "+titleExists)
+	w.Apply(tftest.Failure)
+
+	w.MustRun(tftest.Success, "state", "rm", topicT)
+	importTopic(w, "t")
+	w.Plan(tftest.NoChanges)
+	if n := fake.Requests()["DeleteTopics"]; n != 0 {
+		t.Errorf("the cluster received %d deletions", n)
+	}
 }

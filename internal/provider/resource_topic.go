@@ -89,6 +89,7 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	defer cancel()
 	name := config.name()
 	deleted := s.topics.beginCreate(name)
+	s.replacements.remove(replacedTopic(name))
 	topic, err := s.client.Create(ctx, newTopic(config.topic()))
 	switch {
 	case kafka.IsTopicExists(err) && !deleted && r.mayAdopt(c, name):

@@ -34,6 +34,7 @@ func (g *topicGuard) checkNames(n *nameUse, what, before, after string) []proble
 	}
 	for _, name := range []string{before, after} {
 		if name != "" && n.use(name) {
+			g.session.replacements.retract(replacedTopic(name)) // the block was renamed, not tainted
 			return g.usedTwice(what, name)
 		}
 	}
@@ -57,7 +58,7 @@ func (g *topicGuard) usedTwice(what, name string) []problem.Problem {
 
 // checkNew refuses to take over a topic that exists and is not this resource's: without adopt_existing, and always
 // where the resource leaves another topic for it.
-func (g *topicGuard) checkNew(before, after string) []problem.Problem {
+func (g *topicGuard) checkNew(ctx context.Context, before, after string) []problem.Problem {
 	if after == "" || after == before || g.session.client == nil || !g.session.client.Exists(after) {
 		return nil
 	}
@@ -73,16 +74,33 @@ func (g *topicGuard) checkNew(before, after string) []problem.Problem {
 				"and apply to adopt the topic first.", after)}
 	}
 
-	if g.session.settings.AdoptExisting || g.session.applies() ||
-		g.session.topics.wasRead(after) { // a tainted topic has been read
+	if g.session.topics.wasRead(after) { // the resource is tainted
+		g.markReplacement(ctx, after)
 		return nil
 	}
+
+	// A create_before_destroy replacement must fail in Create instead: after an error there, Terraform restores the
+	// old object, whereas an error here leaves it deposed.
+	if g.session.settings.AdoptExisting || g.session.replacements.has(replacedTopic(after)) {
+		return nil
+	}
+
 	found := topicExists(after, "")
 	if !g.session.reporter.isFirst(found.Title) {
 		found.Detail = fmt.Sprintf("%q is in the cluster too. If its block, module or key was renamed, it needs a "+
 			"moved block.", after)
 	}
 	return []problem.Problem{found}
+}
+
+// replacedTopic is the key of a topic's replacement marker.
+type replacedTopic string
+
+// markReplacement tells the apply that the existing topic of this name belongs to a resource that is being replaced.
+func (g *topicGuard) markReplacement(ctx context.Context, name string) {
+	if client := g.session.client; client != nil && client.Exists(name) {
+		g.session.replacements.add(ctx, replacedTopic(name))
+	}
 }
 
 // topicExists is the creation of what is there already. more is another way to get there, with its cure.

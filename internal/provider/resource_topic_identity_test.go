@@ -54,7 +54,7 @@ func TestTopic_RefreshRecordsClusterIDInOlderState(t *testing.T) {
 	importTopic(w, "t")
 
 	state := readText(filepath.Join(w.Dir, "terraform.tfstate"))
-	older := regexp.MustCompile(`"private": "[^"]+"`).ReplaceAllString(state, `"private": ""`)
+	older := regexp.MustCompile(`"private": ?"[^"]+"`).ReplaceAllString(state, `"private": ""`)
 	if older == state {
 		t.Fatal("the state has no private data to remove")
 	}

@@ -24,7 +24,7 @@ func (r *topicResource) ModifyPlan(
 	}
 
 	planner := newTopicPlanner(ctx, r.session, req, resp)
-	if resp.Diagnostics.HasError() || !planner.claimNames() {
+	if resp.Diagnostics.HasError() || !planner.claimNames(ctx) {
 		return
 	}
 
@@ -85,14 +85,15 @@ func (p *topicPlanner) report(problems []problem.Problem) bool {
 }
 
 // claimNames rejects a name that belongs to another resource or to an unmanaged topic.
-func (p *topicPlanner) claimNames() bool {
+func (p *topicPlanner) claimNames(ctx context.Context) bool {
 	if p.replaced {
+		p.session.guard.markReplacement(ctx, p.config.name())
 		return true // the first call claimed them
 	}
 
 	guard, before, after := p.session.guard, p.state.name(), p.config.name()
 	return p.report(guard.checkNames(p.session.topics, "topic", before, after)) &&
-		p.report(guard.checkNew(before, after))
+		p.report(guard.checkNew(ctx, before, after))
 }
 
 func (p *topicPlanner) planDestroy(ctx context.Context) {
