@@ -86,7 +86,8 @@ func New(config Config) (*Client, error) {
 	}
 
 	client := &Client{
-		config: config, bootstrap: bootstrap{done: make(chan struct{})}, log: &eventLog{config.Logger, config.secrets()},
+		config: config, bootstrap: bootstrap{done: make(chan struct{})},
+		log: &eventLog{config.Logger, config.secrets()},
 	}
 
 	client.validation, client.stopValidation = context.WithCancel(context.Background())

@@ -197,7 +197,7 @@ func (c *Client) Reread(ctx context.Context, name string) (topic Topic, err erro
 	err = c.retry(ctx, func() error {
 		topic, err = c.lookup(ctx, name)
 		if id, ours := c.created.Load(name); ours && (IsUnknownTopic(err) || err == nil && id != "" && id != topic.ID) {
-			return passing(cmp.Or(err, error(kerr.UnknownTopicOrPartition))) // this broker has not seen the creation yet
+			return passing(cmp.Or(err, error(kerr.UnknownTopicOrPartition))) // this broker lags behind the creation
 		}
 		if err != nil {
 			return err

@@ -139,16 +139,7 @@ func TestAWSMechanism_UsesSignatureVersion4(t *testing.T) {
 					if err != nil {
 						t.Fatal(err)
 					}
-					got, err := verifyPayload(payload, secret, one.signed, time.Now())
-					if err != nil || got != accessKey {
-						t.Errorf("%q, %v\n%s", got, err, payload)
-					}
-					if strings.Contains(string(payload), secret) {
-						t.Error("the payload holds the secret key")
-					}
-					if _, err := verifyPayload(payload, secret+"x", one.signed, time.Now()); err == nil {
-						t.Error("the verifier believes anything")
-					}
+					assertSigned(t, payload, accessKey, secret, one.signed, time.Now())
 					time.Sleep(time.Hour) // advances the fake clock, so the next payload needs a new signature
 				}
 			})
@@ -188,20 +179,14 @@ func TestAWSMechanism_SupportsAllCredentialSources(t *testing.T) {
 	isolateAWS(t)
 	const role = "arn:aws:iam::123456789012:role/topics"
 	file := filepath.Join(t.TempDir(), "token")
-	if err := os.WriteFile(file, []byte("the-web-identity"), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(os.Getenv("AWS_SHARED_CREDENTIALS_FILE"),
-		[]byte("[ops]\naws_access_key_id = AKOPS\naws_secret_access_key = ops-secret\n"), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	writeFile(t, file, "the-web-identity")
+	writeFile(t, os.Getenv("AWS_SHARED_CREDENTIALS_FILE"),
+		"[ops]\naws_access_key_id = AKOPS\naws_secret_access_key = ops-secret\n")
 
 	// HCP Terraform provides dynamic credentials in a file like this.
 	shared := filepath.Join(t.TempDir(), "config")
 	profile := fmt.Sprintf("[default]\nrole_arn = %s\nweb_identity_token_file = %s\n", role, file)
-	if err := os.WriteFile(shared, []byte(profile), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	writeFile(t, shared, profile)
 
 	stsServer(t, func(form url.Values) bool {
 		switch form.Get("Action") {
@@ -253,18 +238,42 @@ func TestAWSMechanism_SupportsAllCredentialSources(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			var fields map[string]string
-			if err := json.Unmarshal(payload, &fields); err != nil {
-				t.Fatal(err)
-			}
-
-			signed, err := time.Parse("20060102T150405Z", fields["x-amz-date"])
-			if err != nil {
-				t.Fatal(err)
-			}
-			if got, err := verifyPayload(payload, one.secret, "eu-west-1", signed); err != nil || got != one.key {
-				t.Errorf("%q, %v", got, err)
-			}
+			assertSigned(t, payload, one.key, one.secret, "eu-west-1", signingTime(t, payload))
 		})
+	}
+}
+
+func signingTime(t *testing.T, payload []byte) time.Time {
+	t.Helper()
+	var fields map[string]string
+	if err := json.Unmarshal(payload, &fields); err != nil {
+		t.Fatal(err)
+	}
+
+	signed, err := time.Parse("20060102T150405Z", fields["x-amz-date"])
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	return signed
+}
+
+func assertSigned(t *testing.T, payload []byte, accessKey, secret, region string, at time.Time) {
+	t.Helper()
+	if got, err := verifyPayload(payload, secret, region, at); err != nil || got != accessKey {
+		t.Errorf("%q, %v\n%s", got, err, payload)
+	}
+	if strings.Contains(string(payload), secret) {
+		t.Error("the payload contains the secret key")
+	}
+	if _, err := verifyPayload(payload, secret+"x", region, at); err == nil {
+		t.Error("the verifier accepts a wrong key")
+	}
+}
+
+func writeFile(t *testing.T, name, content string) {
+	t.Helper()
+	if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
+		t.Fatal(err)
 	}
 }

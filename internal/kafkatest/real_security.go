@@ -183,7 +183,9 @@ func enableOAuth(properties map[string]string, listener string) {
 func (r *Real) AddScramUsers(tb testing.TB) {
 	tb.Helper()
 	admin := r.Admin(tb)
-	for _, mechanism := range []kadm.ScramMechanism{kadm.ScramSha256, kadm.ScramSha512} { // a request may name a user once
+
+	// A request may name each user only once.
+	for _, mechanism := range []kadm.ScramMechanism{kadm.ScramSha256, kadm.ScramSha512} {
 		var upserts []kadm.UpsertSCRAM
 		for _, user := range users {
 			upserts = append(upserts, kadm.UpsertSCRAM{

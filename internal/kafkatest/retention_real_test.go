@@ -8,10 +8,10 @@ package kafkatest
 import (
 	"context"
 	"fmt"
+	"maps"
 	"testing"
 	"time"
 
-	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
@@ -79,26 +79,15 @@ func observe(
 	ctx, cancel := context.WithTimeout(t.Context(), 45*time.Second)
 	defer cancel()
 
-	client, err := kgo.NewClient(
-		kgo.SeedBrokers(real.Bootstrap()), kgo.DefaultProduceTopic(topic),
-		kgo.ProducerBatchCompression(kgo.NoCompression()),
-	)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer client.Close()
+	client := newClient(t, real.brokers,
+		kgo.DefaultProduceTopic(topic), kgo.ProducerBatchCompression(kgo.NoCompression()))
+	admin := real.Client(t)
 
-	admin := kadm.NewClient(client)
-	configs := map[string]*string{}
-	for key, value := range settings {
-		if key != "remote.storage.enable" || tieredAfter == 0 {
-			configs[key] = kadm.StringPtr(value)
-		}
+	initial := maps.Clone(settings)
+	if tieredAfter > 0 {
+		delete(initial, "remote.storage.enable")
 	}
-
-	if _, err := admin.CreateTopic(ctx, 1, 1, configs, topic); err != nil {
-		t.Fatal(err)
-	}
+	must(t, admin.Create(ctx, RealTopic{Name: topic, Settings: initial}))
 
 	// The rate varies on a busy machine, so it is averaged over exactly the records that determine when the first
 	// segment expires: those in it and, with size-based retention, those that must follow it.
@@ -126,10 +115,7 @@ func observe(
 		case n == decisiveRecord:
 			s.BytesPerSecond = decisiveBytes * 1000 / (now.UnixMilli() - s.Start)
 		case tieredAfter > 0 && now.UnixMilli()-s.Start > tieredAfter.Milliseconds():
-			change := []kadm.AlterConfig{{Name: "remote.storage.enable", Value: kadm.StringPtr("true")}}
-			if _, err := admin.AlterTopicConfigs(ctx, change, topic); err != nil {
-				t.Fatal(err)
-			}
+			must(t, admin.Alter(ctx, topic, RealChange{Set: pairs("remote.storage.enable=true")}))
 			s.TieredFrom, tieredAfter = time.Now().UnixMilli(), 0
 		}
 
@@ -150,4 +136,11 @@ func observe(
 	}
 
 	return local, all
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
 }

@@ -167,18 +167,24 @@ func TestRealConnection_AllAuthenticationMethods(t *testing.T) {
 			w.Env["TF_LOG"], w.Env["TF_LOG_PATH"] = "TRACE", filepath.Join(w.Dir, "log")
 			w.Write(topic(fmt.Sprintf("way%d", i), 1, ""))
 			w.Apply(tftest.Success).Omits(t, append(secrets, "Warning")...)
-			for _, file := range []string{"log", "terraform.tfstate"} {
-				content, err := os.ReadFile(filepath.Join(w.Dir, file))
-				if err != nil || !strings.Contains(string(content), "kafkastorage_topic") {
-					t.Fatalf("%s: %v, %d bytes", file, err, len(content))
-				}
-				for _, secret := range secrets {
-					if _, after, found := strings.Cut(string(content), secret); found {
-						t.Errorf("%s contains %q before %.40q", file, secret, after)
-					}
-				}
-			}
+			assertNoSecretsInFiles(t, w)
 		})
+	}
+}
+
+func assertNoSecretsInFiles(t *testing.T, w *tftest.Workspace) {
+	t.Helper()
+
+	for _, file := range []string{"log", "terraform.tfstate"} {
+		content, err := os.ReadFile(filepath.Join(w.Dir, file))
+		if err != nil || !strings.Contains(string(content), "kafkastorage_topic") {
+			t.Fatalf("%s: %v, %d bytes", file, err, len(content))
+		}
+		for _, secret := range secrets {
+			if _, after, found := strings.Cut(string(content), secret); found {
+				t.Errorf("%s contains %q before %.40q", file, secret, after)
+			}
+		}
 	}
 }
 
