@@ -158,7 +158,8 @@ func TestRealZooKeeper_ReportsPendingDeletion(t *testing.T) {
 }
 
 func TestRealZooKeeper_KeepsTopicOfAnotherCluster(t *testing.T) {
-	own, other := freshZooKeeper(t), freshReal(t, kafkatest.RealOptions{ZooKeeper: true})
+	own := kafkatest.StartFake(t, kafkatest.FakeOptions{Version: "2.7"}) // so that the state has no topic ID
+	other := freshZooKeeper(t)
 	other.create(kafkatest.RealTopic{Name: "t"})
 	w := tftest.NewWorkspace(t, plainKafka(own)+topic("t", 1, ""))
 	w.Apply(tftest.Success)
