@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
@@ -161,13 +160,14 @@ func TestAccess_RenameRequiresMoved(t *testing.T) {
 	}
 }
 
-// The plan cannot detect this rename. The delay keeps the deletion in flight while the new resource is created.
+// The plan cannot detect this rename. Retries keep the deletion unconfirmed while the new resource is created.
 func TestAccess_RenameWithUnknownPrincipal(t *testing.T) {
 	t.Parallel()
 	fake, w := onFake(t)
 	w.ApplyConfig(appReads("old", "a"))
 
-	fake.Disturb(t, kafkatest.Disturbance{Request: "DeleteACLs", How: kafkatest.Delay, By: 500 * time.Millisecond})
+	const snapshots = 2 // one each for plan and apply
+	fake.Fail(t, kafkatest.Fault{Request: "DescribeACLs", Code: "REQUEST_TIMED_OUT", Skip: snapshots, Times: 4})
 	w.ApplyConfig(unknownUntilApply("n", `"app"`) + accessOf("new", "User:${terraform_data.n.output}", readTopics("a")))
 	reads(t, fake, "a")
 }
