@@ -71,13 +71,13 @@ func setLogLevel() {
 	}
 }
 
-// setMemoryUse lets a provider, which lives for seconds, collect its garbage less often: that saves CPU time. From
-// 256 MiB on, which takes some 10,000 topics, memory is saved again.
+// setMemoryUse trades memory for CPU time, because a provider only runs for seconds. The soft limit keeps the process
+// below 256 MiB up to about 10,000 topics.
 func setMemoryUse() {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(400)
 	}
 	if os.Getenv("GOMEMLIMIT") == "" {
-		debug.SetMemoryLimit(256 << 20)
+		debug.SetMemoryLimit(208 << 20)
 	}
 }

@@ -38,6 +38,8 @@ func (c *Client) Offsets(ctx context.Context) map[string][]quota.Offsets {
 		// A search by timestamp can fetch remote segments, which must not use up the time of the other topics.
 		offsets := c.readOffsets(ctx, quota.RecentMs, false, local)
 		maps.Copy(offsets, c.readOffsets(ctx, quota.RecentMs, true, tiered))
+
+		c.kgo.PurgeTopicsFromClient(snapshot.TopicNames()...) // franz-go would keep 2 KiB of metadata for each
 		return offsets, ctx.Err()
 	})
 	return offsets

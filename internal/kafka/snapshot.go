@@ -330,13 +330,14 @@ func (c *Client) describe(ctx context.Context, names []string) (described, error
 		return out, err
 	}
 
+	pool := topicconfig.Pool[Entry]{}
 	for _, resource := range response.Resources {
 		name := resource.ResourceName
 		if err := newError("DescribeConfigs", name, resource.ErrorCode, resource.ErrorMessage, broker); err != nil {
 			out.failed[name] = err
 			continue
 		}
-		out.entries[name] = entriesFromDescribe(resource.Configs)
+		out.entries[name] = pool.Share(entriesFromDescribe(resource.Configs))
 		c.config.markServiceManaged(out.entries[name])
 	}
 

@@ -124,6 +124,16 @@ func (c *Cluster) Diff(before *Topic, after Topic) Change {
 	return Change{Before: before, After: after, Settings: c.withConsent(live, settings, after.MayDeleteRemote)}
 }
 
+// Shared returns a copy of the change whose settings are shared with equal ones, for keeping it in memory.
+func (c Change) Shared(pool topicconfig.Pool[string]) *Change {
+	c.After.Settings, c.Settings.Set = pool.Share(c.After.Settings), pool.Share(c.Settings.Set)
+	if c.Before != nil {
+		c.Before = new(*c.Before)
+		c.Before.Settings = pool.Share(c.Before.Settings)
+	}
+	return &c
+}
+
 // Known says that everything about the planned topic is known.
 func (c Change) Known() bool {
 	return len(c.After.Unknown) == 0

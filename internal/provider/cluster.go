@@ -40,8 +40,12 @@ func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capa
 	for _, broker := range snapshot.Brokers {
 		c.BrokerIDs = append(c.BrokerIDs, broker.ID)
 	}
+
+	pool := topicconfig.Pool[string]{}
 	for name, topic := range snapshot.Topics {
-		c.Topics[name] = stateOf(topic, defaults)
+		state := stateOf(topic, defaults)
+		state.Settings, state.Own = pool.Share(state.Settings), pool.Share(state.Own)
+		c.Topics[name] = state
 	}
 	return c
 }

@@ -241,7 +241,7 @@ func (p *topicPlanner) register(change plan.Change) []problem.Problem {
 	both := p.session.plan(name, func(both *planned) {
 		both.topicKeys = keys
 		if !change.Empty() {
-			both.topic = &change
+			both.topic = change.Shared(p.session.pool)
 		}
 	})
 	return append(p.session.guard.checkCollision(name), both.checkOwner(name)...)

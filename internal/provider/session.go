@@ -20,6 +20,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
 // session is the state that all calls to one configured provider share: the client, the cluster snapshot and the
@@ -46,6 +47,7 @@ type session struct {
 	mu      sync.Mutex
 	cluster *cluster
 	planned map[string]planned
+	pool    topicconfig.Pool[string] // for the settings in planned
 }
 
 // planned is what the topic resource and the tiered storage resource have planned for one topic.
@@ -63,6 +65,7 @@ func newSession(settings providerconfig.Settings, version string, mayBeApplying 
 	s := &session{
 		settings:      settings,
 		planned:       map[string]planned{},
+		pool:          topicconfig.Pool[string]{},
 		mayBeApplying: mayBeApplying,
 		topics:        newNameUse(),
 		tiers:         newNameUse(),

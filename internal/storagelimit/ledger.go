@@ -11,6 +11,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
 // Ledger adds up the topics of a cluster and the changes of one plan. It is keyed by topic name, so a topic that is
@@ -19,6 +20,7 @@ type Ledger struct {
 	accountant
 	hasSizes bool
 	bookings map[string]*booking
+	pool     topicconfig.Pool[string]
 
 	// The sums of the bookings' fields.
 	current, reserved, counted, growth big.Int
@@ -44,6 +46,7 @@ func NewLedger(c *plan.Cluster, settings quota.Settings, measurements *Measureme
 			diskLayout:   newDiskLayout(c, settings.CapacityBytes, m.Disks),
 			brokerLayout: newBrokerLayout(c, settings.MaxReplicasPerBroker),
 		},
+		pool:     topicconfig.Pool[string]{},
 		hasSizes: measurements != nil,
 		bookings: make(map[string]*booking, len(c.Topics)),
 	}
@@ -76,6 +79,10 @@ func NewLedger(c *plan.Cluster, settings quota.Settings, measurements *Measureme
 
 // Add books a change, in addition to earlier changes of the same topic.
 func (l *Ledger) Add(change Change) {
+	for i, state := range change.States {
+		change.States[i].Settings, change.States[i].Own = l.pool.Share(state.Settings), l.pool.Share(state.Own)
+	}
+
 	t := &topic{name: change.Topic}
 	if b := l.bookings[change.Topic]; b != nil {
 		t, change = b.topic, b.change.merge(change)

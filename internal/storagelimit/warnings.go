@@ -9,7 +9,6 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
 // warnings are about a change that passes.
@@ -100,9 +99,10 @@ func (c *Checker) warnReplicaPlacement(b *booking) []problem.Problem {
 		return nil
 	}
 	return []problem.Problem{problem.Warnf("", "Broker may exceed the partition limit",
-		"Kafka places replicas regardless of load, and %s has room for only %s within max_replicas_per_broker.\n"+
+		"Kafka places replicas regardless of load, and %s already has %s of the %d that "+
+			"max_replicas_per_broker allows.\n"+
 			"Reassign partitions to other brokers after the apply.",
-		l.brokerLayout.bins[i], units.Count(l.replicas.free(i), "more replica"))}
+		l.brokerLayout.bins[i], &l.replicas.loads[i].total, l.settings.MaxReplicasPerBroker)}
 }
 
 // warnAmbiguousRates warns if the verdict depends on a rate that is only known within a range.
