@@ -72,14 +72,18 @@ func (b bounds) isAtSizeLimit(stored int64) bool {
 }
 
 // steadySize is the size of one replica at a constant rate. Kafka deletes whole segments, so on average each partition
-// keeps half a segment beyond time-based retention.
+// keeps half a segment beyond time-based retention. Size-based retention counts with a whole one.
 func (b bounds) steadySize(bytesPerMs *big.Rat) *big.Rat {
-	retained := product(bytesPerMs, b.retentionMs)
-	if retained != nil {
-		segments := smallest(product(bytesPerMs, b.segmentMs), product(b.segmentBytes, rat(b.partitions)))
-		retained.Add(retained, product(segments, big.NewRat(1, 2)))
+	segments := smallest(product(bytesPerMs, b.segmentMs), product(b.segmentBytes, rat(b.partitions)))
+
+	byTime, bySize := product(bytesPerMs, b.retentionMs), product(b.retentionBytes, rat(b.partitions))
+	if byTime != nil {
+		byTime.Add(byTime, product(segments, big.NewRat(1, 2)))
 	}
-	return smallest(retained, b.maxSize())
+	if bySize != nil {
+		bySize.Add(bySize, segments)
+	}
+	return smallest(byTime, bySize)
 }
 
 // retainsMoreThan reports whether a partition keeps its records for longer, or up to a larger size.

@@ -77,6 +77,12 @@ func scenarios() []scenario {
 	add("growth inside a reservation over the limit", small().with("a", sized(3, 1, 900), 10*mib, 3*day), reserved,
 		rejected, "", change("a", topic(3, 1, 500*day, 900*mib), 0))
 
+	hourly := func(bytes int64) plan.State {
+		return topic(3, 1, 90*day, bytes, "segment.bytes=1073741824", "segment.ms=3600000")
+	}
+	add("a size limit binds although segments never fill", small().with("a", hourly(10*mib), 10*mib, 3*day), measured,
+		rejected, "", change("a", hourly(unlimited), 0))
+
 	// 850 B/s for 7 days are 490 MiB.
 	empty := small().with("a", timed(7), 0, 0)
 	raised := storagelimit.Change{Topic: "a", DeclaredRate: 85_000_000, KeepsSettings: true, RaisesRate: true}
