@@ -36,8 +36,8 @@ func TestRealPermissions_OfTheGuide(t *testing.T) {
 	}{
 		{"team", nil, team, budget, 1},
 		{"team changes replicas", team, features[0:1], budget, 2},
-		{"team compares disks", team, features[1:2], measured, 1},
-		{"team counts all topics", team, features[2:3], reserved, 1},
+		{"team compares disks", team[:1], team[1:], measured, 1},
+		{"team counts all topics", team, features[1:2], reserved, 1},
 		{"platform team", nil, guide["platform"], measured, 2},
 		{"team plans", nil, guide["payments-plan"], budget, 2},
 		{"platform team plans", nil, guide["platform-plan"], measured, 2},
