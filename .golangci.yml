@@ -24,6 +24,7 @@ linters:
     - errcheck
     - exhaustive
     - forcetypeassert
+    - gocognit
     - godoclint
     - godot
     - goheader
@@ -44,9 +45,14 @@ linters:
     generated: strict
     presets:
       - std-error-handling
+    rules:
+      - path: _test\.go # loops over tables of cases score high without being hard to follow
+        linters: [gocognit]
   settings:
     exhaustive:
       default-signifies-exhaustive: true
+    gocognit:
+      min-complexity: 20
     godoclint:
       default: basic
       enable:

@@ -6,6 +6,7 @@ package provider
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/list"
@@ -91,36 +92,35 @@ func listTopics[M any](ctx context.Context, s *session, req list.ListRequest, st
 		stream.Results = list.ListResultsStreamDiagnostics(diags)
 		return
 	}
+
+	names = slices.DeleteFunc(names, func(name string) bool { return !wanted(c.snapshot.Topics[name]) })
+	if req.Limit > 0 {
+		names = names[:min(int64(len(names)), req.Limit)]
+	}
+	if len(names) == 0 && len(diags) > 0 {
+		stream.Results = list.ListResultsStreamDiagnostics(diags)
+		return
+	}
+
 	stream.Results = func(push func(list.ListResult) bool) {
-		sent := int64(0)
-		for _, name := range names {
-			topic := c.snapshot.Topics[name]
-			if !wanted(topic) {
-				continue
-			}
-			if ctx.Err() != nil || req.Limit > 0 && sent == req.Limit {
-				return
-			}
-			sent++
+		for i, name := range names {
 			result := req.NewListResult(ctx)
-			if sent == 1 {
+			if i == 0 {
 				result.Diagnostics.Append(diags...)
 			}
 			result.DisplayName = name
 			result.Diagnostics.Append(identify(ctx, result.Identity, c, types.StringValue(name))...)
+
 			if req.IncludeResource {
 				var model M
 				result.Diagnostics.Append(result.Resource.SetAttribute(ctx, path.Root(attribute), name)...)
 				result.Diagnostics.Append(result.Resource.Get(ctx, &model)...)
-				fill(&model, c, topic)
+				fill(&model, c, c.snapshot.Topics[name])
 				result.Diagnostics.Append(result.Resource.Set(ctx, &model)...)
 			}
-			if !push(result) {
+			if ctx.Err() != nil || !push(result) {
 				return
 			}
-		}
-		if sent == 0 && len(diags) > 0 {
-			push(list.ListResult{Diagnostics: diags})
 		}
 	}
 }

@@ -5,20 +5,15 @@ package provider
 
 import (
 	"context"
-	"fmt"
-	"maps"
-	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/resource"
-	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -53,118 +48,6 @@ func (r *tieredStorageResource) ValidateConfig(
 	resp.Diagnostics.Append(validateName(path.Root("topic"), config.Topic)...)
 }
 
-// ModifyPlan is the plan of a topic with other ends: it starts from the topic as its own resource plans it, where that
-// plan came first, else from the live one.
-func (r *tieredStorageResource) ModifyPlan(
-	ctx context.Context,
-	req resource.ModifyPlanRequest,
-	resp *resource.ModifyPlanResponse,
-) {
-	s := r.session
-	if s == nil {
-		return // terraform validate
-	}
-	refuses := func(problems []problem.Problem) bool {
-		resp.Diagnostics.Append(s.reporter.report(problems, tieredAttribute)...)
-		return resp.Diagnostics.HasError()
-	}
-
-	// 1. What Terraform holds, and what the configuration asks for.
-	var state, config *tieredStorageModel
-	if !req.State.Raw.IsNull() {
-		resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
-	}
-	if !req.Plan.Raw.IsNull() {
-		resp.Diagnostics.Append(req.Plan.Get(ctx, &config)...)
-	}
-	if resp.Diagnostics.HasError() {
-		return
-	}
-	replaced := secondCallOfReplacement(ctx, req, resp)
-
-	// 2. The cluster, as this process first read it.
-	c, err := s.open(ctx)
-	if !replaced && refuses(s.guard.checkNames(s.tiers, "tiered storage of", state.topic(), config.topic())) {
-		return
-	}
-	if config == nil || state != nil && !config.Topic.Equal(state.Topic) {
-		if refuses(s.checkDisable(ctx, c, state)) || config == nil {
-			return
-		}
-		state = nil
-	}
-	if s.settings.Unknown || config.Topic.IsUnknown() {
-		refuses(s.limiter.deferToApply(config.Topic))
-		return
-	} else if err != nil {
-		resp.Diagnostics.Append(s.reporter.unreachableOnce(err)...)
-		return
-	}
-
-	// 3. The topic, and 4. what an apply would send.
-	name := config.topic()
-	live, isLive := c.Topics[name]
-	asked, unknown := config.settings()
-	held := heldTiers(live.Own, live.Settings)
-	if state != nil {
-		held, _ = state.settings()
-	}
-	tiers := c.DiffTiers(live, held, asked, unknown, config.DeleteRemoteData.ValueBool())
-	p := s.plan(name, func(p *planned) {
-		p.tierKeys = append(asked.Keys(), slices.Collect(maps.Keys(unknown))...)
-		if len(unknown) == 0 && !tiers.Settings.Empty() {
-			p.tiers = &tiers
-		}
-	})
-	if refuses(p.checkOwner(name)) {
-		return
-	}
-	config.ID = config.Topic
-	config.ReservedBytes, config.RemoteReservedBytes = types.Int64Unknown(), types.Int64Unknown()
-	defer func() { resp.Diagnostics.Append(resp.Plan.Set(ctx, config)...) }()
-	recreated := p.topic != nil && p.topic.Before == nil // then unknown values make Terraform send the settings again
-	if state != nil && tiers.Settings.Empty() && len(unknown) == 0 && !recreated {
-		config.ReservedBytes, config.RemoteReservedBytes = state.ReservedBytes, state.RemoteReservedBytes
-		return
-	}
-	if !isLive && p.topic == nil {
-		refuses([]problem.Problem{problem.Warnf("topic", "Topic does not exist yet",
-			"%q: its tiered settings are checked during apply. "+referToTopic, name)})
-		return
-	}
-
-	// 5. Every rule.
-	if refuses(c.CheckTiers(name, live, p.topic, tiers)) || len(unknown) > 0 {
-		return
-	}
-
-	// 6. Bytes, and 7. the storage limit.
-	if isLive && !recreated {
-		reserved, err := c.Reserve(c.With(live, tiers.Settings))
-		if err != nil {
-			resp.Diagnostics.AddError("Reservation cannot be computed", fmt.Sprintf("%q: %v.", name, err))
-			return
-		}
-		config.setReservation(reserved)
-	}
-	if s.settings.LimitUnknown && !tiers.Settings.Empty() {
-		refuses(s.limiter.deferToApply(config.Topic))
-	} else if _, withTiers := c.States(name, p.topic, &tiers); c.Counts(name) && !tiers.Settings.Empty() {
-		if refuses(s.limiter.check(ctx, c, storagelimit.Change{Topic: name, States: withTiers})) {
-			return
-		}
-	}
-
-	// 8. What the cluster says, where it has the topic that these settings are for.
-	if p.topic == nil && !tiers.Settings.Empty() &&
-		refuses(s.validator.validateSettings(ctx, c, name, tiers.Settings)) {
-		return
-	}
-	if !recreated {
-		refuses(s.loss.checkTiers(ctx, c, name, c.With(live, tiers.Settings)))
-	}
-}
-
 // topic is the topic's name; "" where there is none, or it is not known yet.
 func (m *tieredStorageModel) topic() string {
 	if m == nil {
@@ -177,29 +60,6 @@ func (m *tieredStorageModel) topic() string {
 func (c *cluster) disable(live plan.State, mayDeleteRemote bool) plan.Tiers {
 	held, asked := heldTiers(live.Own, live.Settings), topicconfig.Settings{topicconfig.RemoteStorageEnable: "false"}
 	return c.DiffTiers(live, held, asked, nil, mayDeleteRemote)
-}
-
-// checkDisable refuses to disable tiered storage without consent, and while the topic's own config keeps it enabled.
-// c is nil where the cluster cannot be asked.
-func (s *session) checkDisable(ctx context.Context, c *cluster, state *tieredStorageModel) []problem.Problem {
-	if c == nil {
-		return nil
-	}
-	name := state.topic()
-	live, isLive := c.Topics[name]
-	if !isLive || !live.Settings.IsTiered() {
-		return nil
-	}
-	p := s.plan(name, func(p *planned) { p.tierKeys = append(p.tierKeys, topicconfig.RemoteStorageEnable) })
-	tiers := c.disable(live, state.DeleteRemoteData.ValueBool())
-	problems := append(p.checkOwner(name), c.CheckTiers(name, live, nil, tiers)...)
-	if !hasError(problems) {
-		problems = append(problems, s.loss.checkTiers(ctx, c, name, c.With(live, tiers.Settings))...)
-	}
-	for i := range problems {
-		problems[i].At = "" // a resource that is deleted has no attributes to point at
-	}
-	return problems
 }
 
 // Create sends the settings to the topic. Nothing is sent where they are so already.

@@ -42,6 +42,18 @@ func (l *storageLimiter) checkTopic(ctx context.Context, c *cluster, change plan
 	return problems
 }
 
+// checkTiers checks a change of the tiered storage resource.
+func (l *storageLimiter) checkTiers(
+	ctx context.Context, c *cluster, name string, topic *plan.Change, tiers plan.Tiers,
+) []problem.Problem {
+	if l.session.settings.LimitUnknown {
+		return l.deferToApply(types.StringValue(name))
+	}
+
+	_, states := c.States(name, topic, &tiers)
+	return l.check(ctx, c, storagelimit.Change{Topic: name, States: states})
+}
+
 // checkDeclaredRate counts the rate of a topic for which nothing is sent to Kafka.
 func (l *storageLimiter) checkDeclaredRate(ctx context.Context, c *cluster, change plan.Change) []problem.Problem {
 	if change.After.BytesPerSecond == 0 || l.session.settings.LimitUnknown {

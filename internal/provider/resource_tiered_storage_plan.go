@@ -1,0 +1,171 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/hashicorp/terraform-plugin-framework/resource"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+)
+
+// ModifyPlan checks the settings against the topic as its own resource has planned it, or else as it is.
+func (r *tieredStorageResource) ModifyPlan(
+	ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse,
+) {
+	s := r.session
+	if s == nil {
+		return // terraform validate does not configure the provider
+	}
+
+	p := &tieredStoragePlanner{session: s, resp: resp}
+	resp.Diagnostics.Append(req.State.Get(ctx, &p.state)...)
+	resp.Diagnostics.Append(req.Plan.Get(ctx, &p.config)...)
+	if resp.Diagnostics.HasError() {
+		return
+	}
+
+	p.cluster, p.clusterErr = s.open(ctx)
+	if !secondCallOfReplacement(ctx, req, resp) &&
+		!p.report(s.guard.checkNames(s.tiers, "tiered storage of", p.state.topic(), p.config.topic())) {
+		return
+	}
+
+	if p.config == nil || p.state != nil && !p.config.Topic.Equal(p.state.Topic) {
+		p.planDisable(ctx)
+		p.state = nil
+	}
+	if p.config != nil && !resp.Diagnostics.HasError() {
+		p.planCreateOrUpdate(ctx)
+	}
+}
+
+// tieredStoragePlanner handles one ModifyPlan call.
+type tieredStoragePlanner struct {
+	session *session
+	resp    *resource.ModifyPlanResponse
+
+	state  *tieredStorageModel // nil if the resource is created
+	config *tieredStorageModel // nil if it is destroyed; otherwise it is completed to the plan
+
+	cluster    *cluster // nil if clusterErr is set
+	clusterErr error
+}
+
+// report adds problems to the response and returns whether planning can continue.
+func (p *tieredStoragePlanner) report(problems []problem.Problem) bool {
+	p.resp.Diagnostics.Append(p.session.reporter.report(problems, tieredAttribute)...)
+	return !p.resp.Diagnostics.HasError()
+}
+
+// planDisable rejects disabling tiered storage without consent, or while the topic's own config enables it.
+func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
+	c, name := p.cluster, p.state.topic()
+	if c == nil || !c.Topics[name].Settings.IsTiered() {
+		return
+	}
+
+	both := p.session.plan(name, func(both *planned) {
+		both.tierKeys = append(both.tierKeys, topicconfig.RemoteStorageEnable)
+	})
+	live := c.Topics[name]
+	tiers := c.disable(live, p.state.DeleteRemoteData.ValueBool())
+
+	problems := append(both.checkOwner(name), c.CheckTiers(name, live, nil, tiers)...)
+	if !hasError(problems) {
+		problems = append(problems, p.session.loss.checkTiers(ctx, c, name, c.With(live, tiers.Settings))...)
+	}
+	for i := range problems {
+		problems[i].At = "" // a destroyed resource has no attributes to point at
+	}
+	p.report(problems)
+}
+
+func (p *tieredStoragePlanner) planCreateOrUpdate(ctx context.Context) {
+	if p.session.settings.Unknown || p.config.Topic.IsUnknown() {
+		p.report(p.session.limiter.deferToApply(p.config.Topic))
+		return
+	}
+	if p.clusterErr != nil {
+		p.resp.Diagnostics.Append(p.session.reporter.unreachableOnce(p.clusterErr)...)
+		return
+	}
+
+	tiers, both := p.register()
+	if !p.report(both.checkOwner(p.config.topic())) {
+		return
+	}
+
+	p.config.ID = p.config.Topic
+	if p.state != nil && tiers.Settings.Empty() && len(tiers.Unknown) == 0 && !creates(both.topic) {
+		p.config.ReservedBytes, p.config.RemoteReservedBytes = p.state.ReservedBytes, p.state.RemoteReservedBytes
+	} else {
+		// If the topic is replaced, these stay unknown, which makes Terraform apply the settings again.
+		p.config.ReservedBytes, p.config.RemoteReservedBytes = types.Int64Unknown(), types.Int64Unknown()
+		p.planChange(ctx, both.topic, tiers)
+	}
+	p.resp.Diagnostics.Append(p.resp.Plan.Set(ctx, p.config)...)
+}
+
+func creates(topic *plan.Change) bool { return topic != nil && topic.Before == nil }
+
+// register computes the change and makes it visible to the topic's own resource.
+func (p *tieredStoragePlanner) register() (plan.Tiers, planned) {
+	live := p.cluster.Topics[p.config.topic()]
+	prior := heldTiers(live.Own, live.Settings)
+	if p.state != nil {
+		prior, _ = p.state.settings()
+	}
+
+	configured, unknown := p.config.settings()
+	tiers := p.cluster.DiffTiers(live, prior, configured, unknown, p.config.DeleteRemoteData.ValueBool())
+	return tiers, p.session.plan(p.config.topic(), func(both *planned) {
+		both.tierKeys = slices.AppendSeq(configured.Keys(), maps.Keys(unknown))
+		if len(unknown) == 0 && !tiers.Settings.Empty() {
+			both.tiers = &tiers
+		}
+	})
+}
+
+// planChange checks the rules, the storage limit and the brokers, and reports data loss. topic is nil unless the
+// topic's own resource has planned a change.
+func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Change, tiers plan.Tiers) {
+	s, c, name := p.session, p.cluster, p.config.topic()
+	live, exists := c.Topics[name]
+	if !exists && topic == nil {
+		p.report([]problem.Problem{problem.Warnf("topic", "Topic does not exist yet",
+			"The tiered storage settings of %q are checked during apply. "+referToTopic, name)})
+		return
+	}
+	if !p.report(c.CheckTiers(name, live, topic, tiers)) || len(tiers.Unknown) > 0 {
+		return
+	}
+
+	after := c.With(live, tiers.Settings)
+	if exists && !creates(topic) {
+		reserved, err := c.Reserve(after)
+		if err != nil {
+			p.resp.Diagnostics.AddError("Reservation cannot be computed", fmt.Sprintf("%q: %v.", name, err))
+			return
+		}
+		p.config.setReservation(reserved)
+	}
+
+	if tiers.Settings.Empty() || !p.report(s.limiter.checkTiers(ctx, c, name, topic, tiers)) {
+		return
+	}
+	if topic == nil && !p.report(s.validator.validateSettings(ctx, c, name, tiers.Settings)) {
+		return
+	}
+	if !creates(topic) {
+		p.report(s.loss.checkTiers(ctx, c, name, after))
+	}
+}
