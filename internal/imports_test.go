@@ -15,7 +15,7 @@ const module = "github.com/kafkastorage/terraform-provider-kafkastorage"
 
 // order lists the packages: each imports only those before it. Tests may also import test support.
 var order = []string{
-	"units", "problem", "topicconfig", "reservation", "quota", "retention", "access", "plan", "storagelimit",
+	"units", "problem", "topicconfig", "reservation", "measurement", "retention", "access", "plan", "storagelimit",
 	"kafka", "tfvalue", "functions", "providerconfig", "server", "provider", "kafkatest", "tftest", "cmd",
 }
 
@@ -70,8 +70,8 @@ func TestImportsAreRefused(t *testing.T) {
 		{"/internal/units", "time", false, true},
 		{"/internal/units", "time", true, false},
 		{"/internal/units", module + "/internal/topicconfig", false, true},
-		{"/internal/quota", module + "/internal/kafka", true, true},
-		{"/internal/quota", "golang.org/x/sync/errgroup", false, true},
+		{"/internal/measurement", module + "/internal/kafka", true, true},
+		{"/internal/measurement", "golang.org/x/sync/errgroup", false, true},
 		{"/internal/cmd/figures", "os", false, false},
 		{"/internal/kafka", module + "/internal/kafkatest", false, true},
 		{"/internal/kafka", module + "/internal/kafkatest", true, false},

@@ -14,7 +14,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 )
 
 // DefaultRequestTimeout applies if no request timeout is configured.
@@ -70,10 +70,10 @@ type Client struct {
 	capabilities once[Capabilities]
 	moves        once[map[string][]Move]
 	elsewhere    once[map[string]string]
-	disks        once[quota.Disks]
+	disks        once[measurement.Disks]
 	deletesAny   once[bool]
 	groups       once[consumerGroups]
-	offsets      once[map[string][]quota.Offsets]
+	offsets      once[map[string][]measurement.Offsets]
 }
 
 // New returns a client, or an error if the configuration is invalid. It does not connect.

@@ -13,20 +13,20 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 )
 
 // Disks returns the contents of the brokers' log directories. They are read once per process, with one request to each
 // broker, which requires Describe on the cluster.
-func (c *Client) Disks(ctx context.Context) (quota.Disks, error) {
+func (c *Client) Disks(ctx context.Context) (measurement.Disks, error) {
 	snapshot, err := c.Snapshot(ctx)
 	if err != nil {
-		return quota.Disks{}, err
+		return measurement.Disks{}, err
 	}
-	return c.disks.get(func() (quota.Disks, error) { return c.readDisks(ctx, snapshot) })
+	return c.disks.get(func() (measurement.Disks, error) { return c.readDisks(ctx, snapshot) })
 }
 
-func (c *Client) readDisks(ctx context.Context, snapshot *Snapshot) (quota.Disks, error) {
+func (c *Client) readDisks(ctx context.Context, snapshot *Snapshot) (measurement.Disks, error) {
 	const request = "DescribeLogDirs"
 	ctx, cancel := c.within(ctx, c.config.RequestTimeout/3)
 	defer cancel()
@@ -40,13 +40,13 @@ func (c *Client) readDisks(ctx context.Context, snapshot *Snapshot) (quota.Disks
 	var answer *kerr.Error
 	switch {
 	case errors.As(err, &answer):
-		return quota.Disks{}, newError(request, "", answer.Code, nil, "the cluster")
+		return measurement.Disks{}, newError(request, "", answer.Code, nil, "the cluster")
 	case err != nil && isUnsupported(err):
-		return quota.Disks{}, &UnsupportedError{Request: request}
+		return measurement.Disks{}, &UnsupportedError{Request: request}
 	case err != nil:
-		return quota.Disks{}, &UnreachableError{Request: request, Servers: c.config.Servers, Cause: err}
+		return measurement.Disks{}, &UnreachableError{Request: request, Servers: c.config.Servers, Cause: err}
 	case c.isDenied(ctx, answers, snapshot):
-		return quota.Disks{}, newError(request, "", kerr.ClusterAuthorizationFailed.Code, nil, "the cluster")
+		return measurement.Disks{}, newError(request, "", kerr.ClusterAuthorizationFailed.Code, nil, "the cluster")
 	}
 	return disksFrom(answers, snapshot), nil
 }
@@ -63,8 +63,11 @@ func (c *Client) isDenied(ctx context.Context, responses kadm.DescribedAllLogDir
 }
 
 // disksFrom adds up the log directories, except remote ones.
-func disksFrom(responses kadm.DescribedAllLogDirs, snapshot *Snapshot) quota.Disks {
-	disks := quota.Disks{Brokers: map[int64]quota.Disk{}, Silent: unresponsiveBrokers(responses, snapshot)}
+func disksFrom(responses kadm.DescribedAllLogDirs, snapshot *Snapshot) measurement.Disks {
+	disks := measurement.Disks{
+		Brokers:      map[int64]measurement.Disk{},
+		Unresponsive: unresponsiveBrokers(responses, snapshot),
+	}
 	for _, described := range responses.Sorted() {
 		if strings.HasPrefix(described.Dir, "remote://") {
 			continue
@@ -89,22 +92,26 @@ func disksFrom(responses kadm.DescribedAllLogDirs, snapshot *Snapshot) quota.Dis
 	return disks
 }
 
-func logDirFrom(described kadm.DescribedLogDir) quota.LogDir {
-	dir := quota.LogDir{Broker: int64(described.Broker), Path: described.Dir, Replicas: map[quota.Partition]int64{}}
+func logDirFrom(described kadm.DescribedLogDir) measurement.LogDir {
+	dir := measurement.LogDir{
+		Broker:   int64(described.Broker),
+		Path:     described.Dir,
+		Replicas: map[measurement.Partition]int64{},
+	}
 	if described.TotalBytes > 0 { // Kafka 3.3 and later
 		dir.TotalBytes, dir.UsedBytes = described.TotalBytes, described.TotalBytes-described.UsableBytes
 	}
 
 	described.Topics.Each(func(p kadm.DescribedLogDirPartition) {
 		if !p.IsFuture { // the target of a move between directories
-			dir.Replicas[quota.Partition{Topic: p.Topic, ID: p.Partition}] = p.Size
+			dir.Replicas[measurement.Partition{Topic: p.Topic, ID: p.Partition}] = p.Size
 		}
 	})
 	return dir
 }
 
-func storedByTopic(dirs []quota.LogDir) map[string]quota.Stored {
-	largest, replicas := map[quota.Partition]int64{}, map[quota.Partition]int64{}
+func storedByTopic(dirs []measurement.LogDir) map[string]measurement.Stored {
+	largest, replicas := map[measurement.Partition]int64{}, map[measurement.Partition]int64{}
 	for _, dir := range dirs {
 		for partition, size := range dir.Replicas {
 			largest[partition] = max(largest[partition], size)
@@ -112,7 +119,7 @@ func storedByTopic(dirs []quota.LogDir) map[string]quota.Stored {
 		}
 	}
 
-	topics := map[string]quota.Stored{}
+	topics := map[string]measurement.Stored{}
 	for partition, size := range largest {
 		topic := topics[partition.Topic]
 		if topic.Partitions == nil {

@@ -17,9 +17,9 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
@@ -85,7 +85,7 @@ func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
 	}
 	defer client.Close()
 	disks, err := client.Disks(ctx)
-	if err != nil || len(disks.Brokers) != 3 || len(disks.Silent) > 0 {
+	if err != nil || len(disks.Brokers) != 3 || len(disks.Unresponsive) > 0 {
 		t.Fatalf("%+v, %v", disks.Brokers, err)
 	}
 	holds := func(name string) int64 { return disks.Topics[name].ReplicaBytes * topics[name].replicas }
@@ -94,7 +94,7 @@ func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
 		stored += holds(name)
 	}
 	cluster := &plan.Cluster{Topics: states}
-	settings := quota.Settings{CapacityBytes: stored, LimitPercent: 100, Accounting: quota.Measured}
+	settings := storagelimit.Settings{CapacityBytes: stored, LimitPercent: 100, Accounting: storagelimit.Measured}
 	offsets := client.Offsets(ctx)
 	for _, change := range []struct{ before, after, verdict string }{
 		{"day", "half", "passes"},
@@ -111,11 +111,11 @@ func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
 	} {
 		// Only this topic has a rate, so that the growth of the others does not decide.
 		ledger := storagelimit.NewLedger(cluster, settings, &storagelimit.Measurements{
-			Disks: disks, Offsets: map[string][]quota.Offsets{change.before: offsets[change.before]},
+			Disks: disks, Offsets: map[string][]measurement.Offsets{change.before: offsets[change.before]},
 		})
 		ledger.Add(storagelimit.Change{Topic: change.before, States: []plan.State{states[change.after]}})
 		got, why := "passes", ""
-		for _, found := range storagelimit.NewChecker(ledger, quota.Error).Check(change.before) {
+		for _, found := range storagelimit.NewChecker(ledger, storagelimit.Error).Check(change.before) {
 			got, why = "refused", strings.SplitN(found.Detail, "\n", 2)[0]
 			if found.Severity == problem.Warning {
 				got = "warned"

@@ -10,20 +10,20 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kadm"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 )
 
 // consumerGroups are the groups of the cluster, by topic.
 type consumerGroups struct {
-	byTopic    map[string][]quota.Group
+	byTopic    map[string][]measurement.Group
 	incomplete bool
 }
 
 // Consumers returns the groups that have offsets for a topic or are consuming it. All groups are read once per process.
 // Failures only make the result incomplete.
-func (c *Client) Consumers(ctx context.Context, topic string) quota.Consumers {
+func (c *Client) Consumers(ctx context.Context, topic string) measurement.Consumers {
 	groups, _ := c.groups.get(func() (consumerGroups, error) { return c.readGroups(ctx), ctx.Err() })
-	return quota.Consumers{Groups: groups.byTopic[topic], Incomplete: groups.incomplete}
+	return measurement.Consumers{Groups: groups.byTopic[topic], Incomplete: groups.incomplete}
 }
 
 func (c *Client) readGroups(ctx context.Context) consumerGroups {
@@ -31,7 +31,7 @@ func (c *Client) readGroups(ctx context.Context) consumerGroups {
 	listing, cancel := c.within(ctx, c.config.RequestTimeout/3)
 	defer cancel()
 	listed, err := admin.ListGroups(listing)
-	groups := consumerGroups{byTopic: map[string][]quota.Group{}, incomplete: err != nil}
+	groups := consumerGroups{byTopic: map[string][]measurement.Group{}, incomplete: err != nil}
 	maps.DeleteFunc(listed, func(_ string, g kadm.ListedGroup) bool { return g.GroupType == "share" }) // no commits
 
 	ctx, cancel = c.within(ctx, c.config.RequestTimeout/3) // an unresponsive broker uses up the first deadline
@@ -51,7 +51,7 @@ func (c *Client) readGroups(ctx context.Context) consumerGroups {
 	for name := range listed {
 		for topic, committed := range committedOffsets(fetched[name].Fetched, assigned[name]) {
 			groups.byTopic[topic] = append(groups.byTopic[topic],
-				quota.Group{Name: name, Committed: committed, Consuming: len(assigned[name][topic]) > 0})
+				measurement.Group{Name: name, Committed: committed, Consuming: len(assigned[name][topic]) > 0})
 		}
 	}
 	return groups

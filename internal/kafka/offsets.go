@@ -14,18 +14,18 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 )
 
 // Offsets returns the offsets of all partitions, by topic. They are read once per process, with a few requests to each
 // broker. A topic is omitted if any of its offsets is missing.
-func (c *Client) Offsets(ctx context.Context) map[string][]quota.Offsets {
+func (c *Client) Offsets(ctx context.Context) map[string][]measurement.Offsets {
 	snapshot, err := c.Snapshot(ctx)
 	if err != nil {
 		return nil
 	}
 
-	offsets, _ := c.offsets.get(func() (map[string][]quota.Offsets, error) {
+	offsets, _ := c.offsets.get(func() (map[string][]measurement.Offsets, error) {
 		var local, tiered []string
 		for name, topic := range snapshot.Topics {
 			if topic.Effective().IsTiered() {
@@ -36,8 +36,8 @@ func (c *Client) Offsets(ctx context.Context) map[string][]quota.Offsets {
 		}
 
 		// A search by timestamp can fetch remote segments, which must not use up the time of the other topics.
-		offsets := c.readOffsets(ctx, quota.RecentMs, false, local)
-		maps.Copy(offsets, c.readOffsets(ctx, quota.RecentMs, true, tiered))
+		offsets := c.readOffsets(ctx, measurement.RecentMs, false, local)
+		maps.Copy(offsets, c.readOffsets(ctx, measurement.RecentMs, true, tiered))
 
 		c.kgo.PurgeTopicsFromClient(snapshot.TopicNames()...) // franz-go would keep 2 KiB of metadata for each
 		return offsets, ctx.Err()
@@ -46,7 +46,7 @@ func (c *Client) Offsets(ctx context.Context) map[string][]quota.Offsets {
 }
 
 // OffsetsOf returns the offsets of one topic, by partition. Recent is the first record that is younger than ageMs.
-func (c *Client) OffsetsOf(ctx context.Context, topic string, ageMs int64, tiered bool) []quota.Offsets {
+func (c *Client) OffsetsOf(ctx context.Context, topic string, ageMs int64, tiered bool) []measurement.Offsets {
 	return c.readOffsets(ctx, ageMs, tiered, []string{topic})[topic]
 }
 
@@ -59,8 +59,8 @@ type offsetLists struct {
 
 func (c *Client) readOffsets(
 	ctx context.Context, ageMs int64, tiered bool, topics []string,
-) map[string][]quota.Offsets {
-	offsets := map[string][]quota.Offsets{}
+) map[string][]measurement.Offsets {
+	offsets := map[string][]measurement.Offsets{}
 	if len(topics) == 0 {
 		return offsets // kadm would list all topics
 	}
@@ -102,15 +102,15 @@ func (c *Client) listOffsets(ctx context.Context, ageMs int64, tiered bool, topi
 	}
 	requests.Wait()
 
-	// Start offsets come last, or records that Kafka deletes meanwhile would look old and lower the rate. They get a new
-	// deadline, because one unresponsive leader uses up the first.
+	// Start offsets come last, or records that Kafka deletes meanwhile would look old and lower the rate. They get a
+	// new deadline, because one unresponsive leader uses up the first.
 	last, cancel := c.within(ctx, c.config.RequestTimeout/3)
 	defer cancel()
 	lists.start, _ = admin.ListStartOffsets(last, topics...)
 	return lists
 }
 
-func (l offsetLists) partition(topic string, id int32) (p quota.Offsets, complete bool) {
+func (l offsetLists) partition(topic string, id int32) (p measurement.Offsets, complete bool) {
 	complete = true
 	read := func(from kadm.ListedOffsets) int64 {
 		listed, found := from.Lookup(topic, id)

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -76,9 +76,9 @@ func TestLoss_UnreadRecords(t *testing.T) {
 		{"cleanup.policy=compact", 2000, ""},
 	} {
 		warning := lossOf("", test.after).Warn(plan.Evidence{
-			Stored:  quota.Stored{Partitions: map[int32]int64{0: gib, 1: 0, 2: 0}},
-			Offsets: []quota.Offsets{{Start: 100, LocalStart: 100, Recent: 1500, End: 2000}, {}, {}},
-			Consumers: quota.Consumers{Groups: []quota.Group{
+			Stored:  measurement.Stored{Partitions: map[int32]int64{0: gib, 1: 0, 2: 0}},
+			Offsets: []measurement.Offsets{{Start: 100, LocalStart: 100, Recent: 1500, End: 2000}, {}, {}},
+			Consumers: measurement.Consumers{Groups: []measurement.Group{
 				{Name: "billing", Committed: map[int32]int64{0: test.committed}, Consuming: true},
 			}},
 		})[0].Detail

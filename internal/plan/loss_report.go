@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
@@ -20,9 +20,9 @@ import (
 
 // Evidence is what the cluster reports about a topic's records and consumers. Any of it may be missing.
 type Evidence struct {
-	Stored    quota.Stored
-	Offsets   []quota.Offsets
-	Consumers quota.Consumers
+	Stored    measurement.Stored
+	Offsets   []measurement.Offsets
+	Consumers measurement.Consumers
 }
 
 // AffectsRecords reports whether the topic may have records today that the loss deletes.
@@ -37,7 +37,10 @@ func (l Loss) effects(lost volume) []string {
 	case l.gaps && l.byTime() && lost.none():
 		effects = append(effects, "deletes records older than "+units.ReadableMs(l.AgeMs()))
 	case l.gaps && l.byTime():
-		effects = append(effects, "deletes records older than "+units.ReadableMs(l.AgeMs())+" or beyond retention.bytes")
+		effects = append(
+			effects,
+			"deletes records older than "+units.ReadableMs(l.AgeMs())+" or beyond retention.bytes",
+		)
 	case !lost.none():
 		effects = append(effects, lost.deleted())
 	}
@@ -163,7 +166,9 @@ func (c *Cluster) CheckAdopted(change Change) []problem.Problem {
 		return nil
 	}
 
-	return []problem.Problem{problem.Warnf("config", fmt.Sprintf("Existing topic loses settings: %q", change.After.Name),
-		"The topic already exists and will be adopted. To keep its overrides, add them to config:\n  %s",
-		strings.Join(entries, ", "))}
+	return []problem.Problem{
+		problem.Warnf("config", fmt.Sprintf("Existing topic loses settings: %q", change.After.Name),
+			"The topic already exists and will be adopted. To keep its overrides, add them to config:\n  %s",
+			strings.Join(entries, ", ")),
+	}
 }

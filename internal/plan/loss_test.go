@@ -11,8 +11,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -31,15 +31,22 @@ func settingsOf(text string) topicconfig.Settings {
 func TestLoss_EachKindOfChange(t *testing.T) {
 	t.Parallel()
 	const tiers, compact = "remote.storage.enable=true ", "cleanup.policy=compact"
-	full := quota.Offsets{Recent: 600, End: 1000}
-	young, gone := quota.Offsets{End: 1000}, quota.Offsets{Start: 1000, LocalStart: 1000, Recent: 1000, End: 1000}
-	remote := quota.Offsets{LocalStart: 9, Recent: 9, RemoteEnd: 9, End: 9}
+	full := measurement.Offsets{Recent: 600, End: 1000}
+	young, gone := measurement.Offsets{
+		End: 1000,
+	}, measurement.Offsets{
+		Start:      1000,
+		LocalStart: 1000,
+		Recent:     1000,
+		End:        1000,
+	}
+	remote := measurement.Offsets{LocalStart: 9, Recent: 9, RemoteEnd: 9, End: 9}
 	// A quarter is left on the broker, so the whole is 40 GiB.
-	most := quota.Offsets{LocalStart: 750, Recent: 600, RemoteEnd: 900, End: 1000}
+	most := measurement.Offsets{LocalStart: 750, Recent: 600, RemoteEnd: 900, End: 1000}
 	for _, tt := range []struct {
 		name, before, after string
 		bytes               int64 // -1 is not known
-		offsets             []quota.Offsets
+		offsets             []measurement.Offsets
 		want                string // in the warning; "": there is none
 	}{
 		{
@@ -122,7 +129,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		live := c.Topics["t"]
 		live.Partitions = max(1, int64(len(tt.offsets)))
 		c.Topics["t"] = live
-		stored := quota.Stored{}
+		stored := measurement.Stored{}
 		if tt.bytes >= 0 {
 			stored.Partitions = map[int32]int64{0: tt.bytes, 1: 0}
 		}
@@ -173,7 +180,15 @@ func TestLoss_WarnsOfWhatKafkaDeletes(t *testing.T) {
 		ms, bytes := limit.Draw(t, "ms"), limit.Draw(t, "bytes")
 		newMs, newBytes := limit.Draw(t, "new ms"), limit.Draw(t, "new bytes")
 		segments = survivors(segments, ms, bytes)
-		goes, size, at := len(survivors(segments, newMs, newBytes)) < len(segments), int64(0), quota.Offsets{Recent: -1}
+		goes, size, at := len(
+			survivors(segments, newMs, newBytes),
+		) < len(
+			segments,
+		), int64(
+			0,
+		), measurement.Offsets{
+			Recent: -1,
+		}
 		for _, s := range segments {
 			size += s.bytes
 			for _, age := range s.ages {
@@ -196,7 +211,7 @@ func TestLoss_WarnsOfWhatKafkaDeletes(t *testing.T) {
 		live.Partitions = 1
 		c.Topics["t"] = live
 		loss, loses := c.Loss("t", c.With(live, topicconfig.Change{Set: set(newMs, newBytes)}))
-		evidence := plan.Evidence{Stored: quota.Stored{Partitions: map[int32]int64{0: size}}, Offsets: list(at)}
+		evidence := plan.Evidence{Stored: measurement.Stored{Partitions: map[int32]int64{0: size}}, Offsets: list(at)}
 		warns := loses && len(loss.Warn(evidence)) > 0
 		if goes && !warns || warns && !mayGo {
 			t.Errorf("deletes %v, may delete %v, warns %v", goes, mayGo, warns)
@@ -204,4 +219,4 @@ func TestLoss_WarnsOfWhatKafkaDeletes(t *testing.T) {
 	})
 }
 
-func list(offsets ...quota.Offsets) []quota.Offsets { return offsets }
+func list(offsets ...measurement.Offsets) []measurement.Offsets { return offsets }

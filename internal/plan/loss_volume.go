@@ -6,7 +6,7 @@ package plan
 import (
 	"math/big"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
@@ -58,7 +58,7 @@ func (v volume) plus(other volume) volume {
 }
 
 // measure adds up what the partitions hold and lose. offsets are by partition; none where they are not known.
-func (l Loss) measure(stored quota.Stored, offsets []quota.Offsets) (holds, lost volume) {
+func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) (holds, lost volume) {
 	holds, lost = volume{bytes: new(big.Rat)}, volume{bytes: new(big.Rat)}
 	var bytes, records int64 // on the brokers
 	for id, at := range offsets {
@@ -73,7 +73,7 @@ func (l Loss) measure(stored quota.Stored, offsets []quota.Offsets) (holds, lost
 		if bytes, known := stored.Partitions[id]; known {
 			size = big.NewRat(bytes, 1)
 		}
-		var at *quota.Offsets
+		var at *measurement.Offsets
 		if int(id) < len(offsets) {
 			at = &offsets[id]
 		}
@@ -85,7 +85,7 @@ func (l Loss) measure(stored quota.Stored, offsets []quota.Offsets) (holds, lost
 
 // partition does so for one partition, whose records count as equally large. size is what a broker has of it, and
 // record the topic's average, for a partition that is in the remote tier only; nil is not known.
-func (l Loss) partition(size, record *big.Rat, at *quota.Offsets) (holds, lost volume) {
+func (l Loss) partition(size, record *big.Rat, at *measurement.Offsets) (holds, lost volume) {
 	aged := l.byTime() && !l.gaps
 	most, sized := l.bytes.Bounded()
 	holds, lost = volume{size, -1}, volume{nil, -1}

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
@@ -62,15 +62,21 @@ func TestMessages_OfPlans(t *testing.T) {
 
 	c := cluster(live)
 	one(c.CheckDelete("__consumer_offsets"))
-	consumers := quota.Consumers{Incomplete: true}
+	consumers := measurement.Consumers{Incomplete: true}
 	for i := range int64(7) {
-		consumers.Groups = append(consumers.Groups,
-			quota.Group{Name: fmt.Sprint("billing-", i), Committed: map[int32]int64{0: 100 * i}, Consuming: i == 1})
+		consumers.Groups = append(
+			consumers.Groups,
+			measurement.Group{
+				Name:      fmt.Sprint("billing-", i),
+				Committed: map[int32]int64{0: 100 * i},
+				Consuming: i == 1,
+			},
+		)
 	}
 	for _, evidence := range []plan.Evidence{
-		{Stored: quota.Stored{Partitions: map[int32]int64{0: 5 * gib, 1: 0, 2: 0}}},
-		{Offsets: []quota.Offsets{{End: 1500}, {}, {}}, Consumers: consumers},
-		{Offsets: []quota.Offsets{{}, {}, {}}, Consumers: consumers},
+		{Stored: measurement.Stored{Partitions: map[int32]int64{0: 5 * gib, 1: 0, 2: 0}}},
+		{Offsets: []measurement.Offsets{{End: 1500}, {}, {}}, Consumers: consumers},
+		{Offsets: []measurement.Offsets{{}, {}, {}}, Consumers: consumers},
 		{},
 	} {
 		one(c.Deletion("orders").Warn(evidence))
@@ -79,8 +85,8 @@ func TestMessages_OfPlans(t *testing.T) {
 		after := c.With(c.Topics[topic], topicconfig.Change{Set: settingsOf(settings)})
 		loss, _ := c.Loss(topic, after)
 		evidence := plan.Evidence{
-			Stored:  quota.Stored{Partitions: map[int32]int64{0: 40 * gib, 1: 0, 2: 0}},
-			Offsets: []quota.Offsets{{LocalStart: local, Recent: 950, End: 1000}, {}, {}},
+			Stored:  measurement.Stored{Partitions: map[int32]int64{0: 40 * gib, 1: 0, 2: 0}},
+			Offsets: []measurement.Offsets{{LocalStart: local, Recent: 950, End: 1000}, {}, {}},
 		}
 		one(loss.Warn(evidence))
 		if !loss.IsAllowedBy(nil) {

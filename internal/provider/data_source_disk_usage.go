@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
@@ -151,8 +151,8 @@ func (d *diskUsageDataSource) Read(ctx context.Context, req datasource.ReadReque
 }
 
 // brokerDisks lists all brokers, also those that do not tell the size of their disks.
-func brokerDisks(disks quota.Disks, brokers []kafka.Broker) []brokerDiskModel {
-	ids := slices.Clone(disks.Silent)
+func brokerDisks(disks measurement.Disks, brokers []kafka.Broker) []brokerDiskModel {
+	ids := slices.Clone(disks.Unresponsive)
 	for _, broker := range brokers {
 		ids = append(ids, broker.ID)
 	}

@@ -20,7 +20,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
@@ -77,14 +76,14 @@ func (d *reservedStorageDataSource) Read(
 }
 
 // enforcement ignores the provider block, because enforce takes its place. The environment still overrides it.
-func (d *reservedStorageDataSource) enforcement(enforce bool) quota.Enforcement {
+func (d *reservedStorageDataSource) enforcement(enforce bool) storagelimit.Enforcement {
 	switch {
 	case !enforce:
-		return quota.Off
+		return storagelimit.Off
 	case d.session.settings.EnforcementSource == providerconfig.FromEnvironment:
 		return d.session.settings.Quota.Enforcement
 	}
-	return quota.Error
+	return storagelimit.Error
 }
 
 // check returns the warnings of the planned topics, or the error of the one that grows most.
@@ -97,7 +96,7 @@ func (d *reservedStorageDataSource) check(
 	checker.AfterFirstWrite = d.session.reporter.hasChanged()
 
 	var problems []problem.Problem
-	if settings.Accounting == quota.Measured { // without the disks there are no totals
+	if settings.Accounting == storagelimit.Measured { // without the disks there are no totals
 		problems = limiter.checkDisks(ctx, settings.Enforcement)
 	}
 
@@ -117,8 +116,8 @@ func (d *reservedStorageDataSource) check(
 		}
 	}
 
-	if settings.Accounting != quota.Measured {
-		problems = append(problems, limiter.checkVisibility(ctx, c, c.TopicPrefix, quota.Warn)...)
+	if settings.Accounting != storagelimit.Measured {
+		problems = append(problems, limiter.checkVisibility(ctx, c, c.TopicPrefix, storagelimit.Warn)...)
 	}
 	return problems
 }
@@ -166,7 +165,9 @@ func (m *plannedTopicModel) change(c *cluster, name string) (plan.Change, error)
 
 	change := c.Diff(before, c.Complete(before, topic))
 	if !change.Known() {
-		return change, errors.New("set partitions and replication_factor, because the cluster's defaults cannot be read")
+		return change, errors.New(
+			"set partitions and replication_factor, because the cluster's defaults cannot be read",
+		)
 	}
 	_, err := c.Reserve(c.Result(change))
 	return change, err

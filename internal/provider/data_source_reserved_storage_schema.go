@@ -135,8 +135,10 @@ func (d *reservedStorageDataSource) Schema(
 			"limit_bytes":     schema.Int64Attribute{Computed: true, MarkdownDescription: limitDescription},
 			"capacity_bytes":  schema.Int64Attribute{Computed: true, MarkdownDescription: capacityDescription},
 			"available_bytes": number("`limit_bytes` − `peak_bytes`; may be negative. Null without a capacity."),
-			"headroom_bytes": integer("How much known growth still fits after the planned topics, in total and on the " +
-				"disks. Use this to size new topics. Null without a storage limit."),
+			"headroom_bytes": integer(
+				"How much known growth still fits after the planned topics, in total and on the " +
+					"disks. Use this to size new topics. Null without a storage limit.",
+			),
 			"unreserved_bytes": number("Bytes that count in addition to `peak_bytes`: the projected size of topics " +
 				"without a size limit, and what compacted topics store beyond their reservation. With `measured` " +
 				"accounting, the projected growth of the other topics."),

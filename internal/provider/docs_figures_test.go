@@ -15,7 +15,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
@@ -57,7 +56,7 @@ func TestDocs_Tables(t *testing.T) {
 			capacity := map[string]int64{"2 TB": 2e12, "2 TiB": 2 << 40}[row[0]]
 			limit := func(percent int64) string {
 				return grouped(storagelimit.ConfiguredLimit(
-					quota.Settings{CapacityBytes: capacity, LimitPercent: percent},
+					storagelimit.Settings{CapacityBytes: capacity, LimitPercent: percent},
 				).Bytes)
 			}
 			return []string{grouped(capacity), limit(90), limit(85)}

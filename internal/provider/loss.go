@@ -6,9 +6,9 @@ package provider
 import (
 	"context"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -93,7 +93,7 @@ func (l *lossChecker) contents(ctx context.Context, c *cluster, name string, nee
 }
 
 // stored is empty if the disks cannot be read.
-func (l *lossChecker) stored(ctx context.Context, topic string) quota.Stored {
+func (l *lossChecker) stored(ctx context.Context, topic string) measurement.Stored {
 	disks, _ := l.session.client.Disks(ctx)
 	return disks.Topics[topic]
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -91,7 +91,7 @@ func (v *brokerValidator) explain(err error, verb string, change plan.Change) []
 	}
 
 	found := v.session.reporter.rejection(err, verb, change.After.Name, change.Settings)
-	if kafka.IsPolicyViolation(err) && v.session.settings.Quota.Enforcement != quota.Error {
+	if kafka.IsPolicyViolation(err) && v.session.settings.Quota.Enforcement != storagelimit.Error {
 		// KAFKASTORAGE_ENFORCEMENT must also work if a broker policy enforces the same limit.
 		found.Severity = problem.Warning
 	}

@@ -9,21 +9,21 @@ import (
 	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
 // checkInputs reports what the limits need in order to check some growth, but cannot see.
 func (l *storageLimiter) checkInputs(
-	ctx context.Context, c *cluster, growth storagelimit.Growth, enforcement quota.Enforcement,
+	ctx context.Context, c *cluster, growth storagelimit.Growth, enforcement storagelimit.Enforcement,
 ) []problem.Problem {
 	var problems []problem.Problem
 	switch {
 	case growth.Replicas: // all topics load the brokers
 		problems = l.checkVisibility(ctx, c, "", enforcement)
-	case growth.Partitions, growth.Storage && l.session.settings.Quota.Accounting != quota.Measured:
+	case growth.Partitions, growth.Storage && l.session.settings.Quota.Accounting != storagelimit.Measured:
 		problems = l.checkVisibility(ctx, c, c.TopicPrefix, enforcement)
 	}
 
@@ -32,13 +32,13 @@ func (l *storageLimiter) checkInputs(
 	case growth.Asked || growth.Storage:
 		problems = append(problems, l.checkDisks(ctx, enforcement)...)
 	case growth.Rate:
-		problems = append(problems, l.checkDisks(ctx, quota.Warn)...)
+		problems = append(problems, l.checkDisks(ctx, storagelimit.Warn)...)
 	}
 	return problems
 }
 
 func (l *storageLimiter) checkVisibility(
-	ctx context.Context, c *cluster, prefix string, enforcement quota.Enforcement,
+	ctx context.Context, c *cluster, prefix string, enforcement storagelimit.Enforcement,
 ) []problem.Problem {
 	describesAll, err := l.session.client.SeesAll(ctx, prefix)
 	if err != nil {
@@ -50,7 +50,7 @@ func (l *storageLimiter) checkVisibility(
 
 const titleNoDisks = "Disk usage cannot be read"
 
-func (l *storageLimiter) checkDisks(ctx context.Context, enforcement quota.Enforcement) []problem.Problem {
+func (l *storageLimiter) checkDisks(ctx context.Context, enforcement storagelimit.Enforcement) []problem.Problem {
 	if !l.usesDisks() {
 		return nil
 	}
@@ -60,7 +60,11 @@ func (l *storageLimiter) checkDisks(ctx context.Context, enforcement quota.Enfor
 }
 
 // diskProblems explains why some or all disks are missing from the check.
-func (l *storageLimiter) diskProblems(disks quota.Disks, err error, enforcement quota.Enforcement) []problem.Problem {
+func (l *storageLimiter) diskProblems(
+	disks measurement.Disks,
+	err error,
+	enforcement storagelimit.Enforcement,
+) []problem.Problem {
 	settings := l.session.settings
 
 	var fix string
@@ -78,20 +82,20 @@ func (l *storageLimiter) diskProblems(disks quota.Disks, err error, enforcement 
 
 	found := problem.Warnf("", titleNoDisks, "The storage limit is compared with the brokers' disks. %s", fix)
 	switch {
-	case settings.Quota.Accounting != quota.Measured:
+	case settings.Quota.Accounting != storagelimit.Measured:
 		found.Detail = "Only reservations and declared rates are counted, not what the disks already store. " + fix
 	case settings.Platform == reservation.ApsaraMQ:
 		found.Title = "Storage limit is not checked"
 		found.Detail = "This cluster does not report its disk usage, so all growth passes.\n" + fix
-	case enforcement == quota.Error && !l.session.reporter.hasChanged():
+	case enforcement == storagelimit.Error && !l.session.reporter.hasChanged():
 		found.Severity = problem.Error
 	}
 	return []problem.Problem{found}
 }
 
-func checkUnresponsive(disks quota.Disks) []problem.Problem {
+func checkUnresponsive(disks measurement.Disks) []problem.Problem {
 	var ids []string
-	for _, id := range disks.Silent {
+	for _, id := range disks.Unresponsive {
 		ids = append(ids, fmt.Sprint(id))
 	}
 	if ids == nil {
@@ -112,7 +116,7 @@ func (l *storageLimiter) checkCounts(c *cluster, topic string) []problem.Problem
 	found := problem.Errorf("name", "Storage limit cannot be checked",
 		"Set partitions and replication_factor on topic %q, or let the provider read the cluster's defaults. %s",
 		topic, c.Login.Grant(problem.Cluster, "DescribeConfigs"))
-	if settings.Enforcement == quota.Warn {
+	if settings.Enforcement == storagelimit.Warn {
 		found.Severity = problem.Warning
 	}
 	return []problem.Problem{found}

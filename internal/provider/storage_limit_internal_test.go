@@ -10,24 +10,29 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
 func TestMessages_StorageLimiter(t *testing.T) {
 	t.Parallel()
 	s := testSession(t, providerconfig.Settings{})
 	var all []problem.Problem
-	s.settings.Quota = quota.Settings{Accounting: quota.Measured, Enforcement: quota.Error}
+	s.settings.Quota = storagelimit.Settings{Accounting: storagelimit.Measured, Enforcement: storagelimit.Error}
 	all = append(all, s.limiter.deferToApply(types.StringUnknown())...)
-	all = append(all, s.limiter.diskProblems(quota.Disks{}, nil, quota.Error)...)
+	all = append(all, s.limiter.diskProblems(measurement.Disks{}, nil, storagelimit.Error)...)
 	all = append(
 		all,
-		s.limiter.diskProblems(quota.Disks{Brokers: map[int64]quota.Disk{1: {}}, Silent: []int64{2, 3}}, nil, quota.Error)...)
-	all = append(all, s.limiter.diskProblems(quota.Disks{}, context.DeadlineExceeded, quota.Error)...)
+		s.limiter.diskProblems(
+			measurement.Disks{Brokers: map[int64]measurement.Disk{1: {}}, Unresponsive: []int64{2, 3}},
+			nil,
+			storagelimit.Error,
+		)...)
+	all = append(all, s.limiter.diskProblems(measurement.Disks{}, context.DeadlineExceeded, storagelimit.Error)...)
 	s.settings.Platform = reservation.ApsaraMQ
-	all = append(all, s.limiter.diskProblems(quota.Disks{}, context.DeadlineExceeded, quota.Error)...)
+	all = append(all, s.limiter.diskProblems(measurement.Disks{}, context.DeadlineExceeded, storagelimit.Error)...)
 	kafkatest.Messages(t, "Storage limiter", all)
 }

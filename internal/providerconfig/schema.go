@@ -12,8 +12,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
@@ -145,8 +145,8 @@ func EnvironmentHint(argument string) string {
 var choices = map[string][]string{
 	"platform":                  tfvalue.Names(reservation.Platforms()),
 	"plan_validation":           {string(ValidateAtBroker), string(ValidateOffline)},
-	"storage_quota.enforcement": tfvalue.Names(quota.Enforcements()),
-	"storage_quota.accounting":  tfvalue.Names(quota.Accountings()),
+	"storage_quota.enforcement": tfvalue.Names(storagelimit.Enforcements()),
+	"storage_quota.accounting":  tfvalue.Names(storagelimit.Accountings()),
 }
 
 // Schema describes the provider block. tls, sasl and storage_quota are blocks because Terraform silently ignores

@@ -25,8 +25,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-log/tflog"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
 // Sources of a setting, other than a specific environment variable.
@@ -50,12 +50,12 @@ const (
 type Settings struct {
 	Kafka    kafka.Config
 	Platform reservation.Platform
-	Quota    quota.Settings
+	Quota    storagelimit.Settings
 	// TopicPrefix restricts the storage limit to topics with this prefix. If empty, all topics count.
 	TopicPrefix string
 	// configured is the enforcement before the environment overrides it. EnforcementSource is the source of the
 	// effective one.
-	configured        quota.Enforcement
+	configured        storagelimit.Enforcement
 	EnforcementSource string
 
 	DeletionProtection bool

@@ -16,8 +16,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
 // readSettings reads a provider block, written as JSON, in an environment such as "KAFKA_SASL_USERNAME=u".
@@ -125,7 +125,9 @@ func TestConnectionSettings(t *testing.T) {
 			block:       `"storage_quota": {"capacity_bytes": 9223372036854775807, "enforcement": "error"}`,
 			environment: "KAFKASTORAGE_ENFORCEMENT=warn KAFKASTORAGE_CAPACITY_BYTES=1 KAFKASTORAGE_LIMIT_PERCENT=100",
 			want: func(s *Settings) {
-				s.Quota = quota.Settings{CapacityBytes: 1<<63 - 1, LimitPercent: 100, Enforcement: quota.Warn}
+				s.Quota = storagelimit.Settings{
+					CapacityBytes: 1<<63 - 1, LimitPercent: 100, Enforcement: storagelimit.Warn,
+				}
 				s.EnforcementSource = FromEnvironment
 			},
 		},
@@ -133,8 +135,8 @@ func TestConnectionSettings(t *testing.T) {
 			block:       `"storage_quota": {"enforcement": "warn"}`,
 			environment: "KAFKASTORAGE_CAPACITY_BYTES=1",
 			want: func(s *Settings) {
-				s.Quota.CapacityBytes, s.Quota.Enforcement = 1, quota.Warn
-				s.configured, s.EnforcementSource = quota.Warn, FromConfiguration
+				s.Quota.CapacityBytes, s.Quota.Enforcement = 1, storagelimit.Warn
+				s.configured, s.EnforcementSource = storagelimit.Warn, FromConfiguration
 			},
 		},
 
@@ -212,8 +214,8 @@ func TestConnectionSettings(t *testing.T) {
 				TLS:            &kafka.TLS{},
 			},
 			Platform:          reservation.Kafka,
-			Quota:             quota.Settings{LimitPercent: 85, Enforcement: quota.Error},
-			configured:        quota.Error,
+			Quota:             storagelimit.Settings{LimitPercent: 85, Enforcement: storagelimit.Error},
+			configured:        storagelimit.Error,
 			EnforcementSource: FromDefault,
 			Advice:            true,
 			PlanValidation:    ValidateAtBroker,
@@ -297,21 +299,21 @@ func TestConnectionSettings_Accounting(t *testing.T) {
 	const capacity = "KAFKASTORAGE_CAPACITY_BYTES=1000"
 	for _, tt := range []struct {
 		platform, quota, environment string
-		want                         quota.Accounting
+		want                         storagelimit.Accounting
 		enforced                     bool
 		err                          string
 	}{
 		{platform: "kafka", quota: "null"},
-		{platform: "kafka", quota: "{}", want: quota.Measured, enforced: true},
-		{platform: "msk", quota: "{}", want: quota.Measured, enforced: true},
+		{platform: "kafka", quota: "{}", want: storagelimit.Measured, enforced: true},
+		{platform: "msk", quota: "{}", want: storagelimit.Measured, enforced: true},
 		{platform: "kafka", quota: "{}", environment: capacity, enforced: true},
 		{
 			platform: "kafka", quota: `{"accounting": "measured"}`, environment: capacity,
-			want: quota.Measured, enforced: true,
+			want: storagelimit.Measured, enforced: true,
 		},
 		{
 			platform: "kafka", quota: "null", environment: "KAFKASTORAGE_ACCOUNTING=measured",
-			want: quota.Measured, enforced: true,
+			want: storagelimit.Measured, enforced: true,
 		},
 		{platform: "kafka", quota: `{"accounting": "reserved"}`, err: "Set storage_quota.capacity_bytes"},
 		{platform: "kafka", quota: `{"topic_prefix": "a."}`, err: "Set storage_quota.capacity_bytes"},
@@ -321,7 +323,7 @@ func TestConnectionSettings_Accounting(t *testing.T) {
 		{platform: "msk_express", quota: "{}", environment: capacity, enforced: true},
 		{platform: "msk_express", quota: `{"accounting": "measured"}`, err: "Express brokers have no disks"},
 		{platform: "apsaramq", quota: "null"},
-		{platform: "apsaramq", quota: "{}", environment: capacity, want: quota.Measured, enforced: true},
+		{platform: "apsaramq", quota: "{}", environment: capacity, want: storagelimit.Measured, enforced: true},
 		{platform: "apsaramq", quota: `{"accounting": "reserved"}`, err: "kept by time"},
 	} {
 		block := fmt.Sprintf(`"platform": %q, "storage_quota": %s`, tt.platform, tt.quota)

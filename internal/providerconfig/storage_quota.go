@@ -8,20 +8,20 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
 // enforcement reads the one setting whose variable overrides the configuration: it is the emergency switch.
 func (r *settingsReader) enforcement(settings *Settings) {
 	const argument = "storage_quota.enforcement"
-	settings.configured, settings.EnforcementSource = quota.Error, FromDefault
+	settings.configured, settings.EnforcementSource = storagelimit.Error, FromDefault
 	if text := r.text(argument); r.source[argument] == FromConfiguration {
-		settings.configured, settings.EnforcementSource = quota.Enforcement(text), FromConfiguration
+		settings.configured, settings.EnforcementSource = storagelimit.Enforcement(text), FromConfiguration
 	}
 	settings.Quota.Enforcement = settings.configured
 	if text := strings.TrimSpace(r.fromVariable(argument)); text != "" {
-		settings.Quota.Enforcement = quota.Enforcement(r.choice(argument, text))
+		settings.Quota.Enforcement = storagelimit.Enforcement(r.choice(argument, text))
 		settings.EnforcementSource = FromEnvironment
 	}
 }
@@ -34,9 +34,9 @@ func (r *settingsReader) accounting(settings *Settings) {
 	if text == "" && settings.TopicPrefix == "" && !limits.HasCapacity() && !r.hasBlock("storage_quota") {
 		return
 	}
-	byDefault := quota.Reserved
+	byDefault := storagelimit.Reserved
 	if platform == reservation.ApsaraMQ || platform.Measures() && !limits.HasCapacity() && settings.TopicPrefix == "" {
-		byDefault = quota.Measured
+		byDefault = storagelimit.Measured
 	}
 	if from := r.source[argument]; from != FromConfiguration && text != "" && text != string(byDefault) &&
 		r.hasBlock("storage_quota") {
@@ -44,21 +44,21 @@ func (r *settingsReader) accounting(settings *Settings) {
 			fmt.Sprintf("%s=%s changes what the limit of the provider block is compared with. Unset it, or set "+
 				"accounting in storage_quota.", from, text))
 	}
-	switch accounting := quota.Accounting(r.choice(argument, cmp.Or(text, string(byDefault)))); {
-	case accounting == quota.Measured && platform == reservation.MSKExpress:
+	switch accounting := storagelimit.Accounting(r.choice(argument, cmp.Or(text, string(byDefault)))); {
+	case accounting == storagelimit.Measured && platform == reservation.MSKExpress:
 		r.invalid(argument, text,
 			"\"reserved\": Express brokers have no disks that fill up. Set capacity_bytes as a budget")
-	case accounting == quota.Measured && !platform.Measures():
+	case accounting == storagelimit.Measured && !platform.Measures():
 		r.invalid(argument, text, "\"reserved\": this service limits what topics reserve. Set capacity_bytes")
-	case accounting == quota.Reserved && platform == reservation.ApsaraMQ:
+	case accounting == storagelimit.Reserved && platform == reservation.ApsaraMQ:
 		r.invalid(argument, text, "\"measured\": topics of ApsaraMQ are kept by time and reserve no storage")
 	case text == "" && !limits.HasCapacity() && limits.LimitsPartitions() &&
-		(accounting == quota.Reserved || settings.TopicPrefix != ""): // only partitions are limited
-	case accounting == quota.Reserved && !limits.HasCapacity():
+		(accounting == storagelimit.Reserved || settings.TopicPrefix != ""): // only partitions are limited
+	case accounting == storagelimit.Reserved && !limits.HasCapacity():
 		r.missing("storage_quota.capacity_bytes", "storage_quota")
 	case settings.TopicPrefix != "" && !limits.HasCapacity():
 		r.missing("storage_quota.capacity_bytes", "topic_prefix")
-	case accounting == quota.Measured:
+	case accounting == storagelimit.Measured:
 		limits.Accounting = accounting
 	}
 }
@@ -100,7 +100,7 @@ var storageQuotaArguments = []argument{
 }
 
 func (r *settingsReader) storageQuota(settings *Settings) {
-	settings.Quota = quota.Settings{
+	settings.Quota = storagelimit.Settings{
 		CapacityBytes:        r.integer("storage_quota.capacity_bytes", 0, 1<<63-1),
 		LimitPercent:         r.integer("storage_quota.limit_percent", settings.Platform.LimitPercent(), 100),
 		MaxPartitions:        r.integer("storage_quota.max_partitions", 0, 1<<63-1),

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 )
 
@@ -54,14 +53,14 @@ type booking struct {
 // accountant computes bookings. It never changes, so a booking does not depend on other changes in the plan.
 type accountant struct {
 	cluster  *plan.Cluster
-	settings quota.Settings
+	settings Settings
 	limit    Limit
 	averages averages
 	// diskLayout measures log directories in bytes, and brokerLayout measures brokers in replicas.
 	diskLayout, brokerLayout *layout
 }
 
-func (a *accountant) isMeasured() bool { return a.settings.Accounting == quota.Measured }
+func (a *accountant) isMeasured() bool { return a.settings.Accounting == Measured }
 
 // projects reports whether projected sizes count, which they do on brokers with real disks.
 func (a *accountant) projects() bool { return a.limit.Exists() && a.cluster.Platform.Measures() }

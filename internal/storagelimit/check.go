@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -50,19 +49,19 @@ type Checker struct {
 	AfterFirstWrite bool
 
 	ledger      *Ledger
-	enforcement quota.Enforcement
+	enforcement Enforcement
 	reported    map[cause]string // the topic that each full message names
 }
 
 // NewChecker returns a checker that has reported nothing yet.
-func NewChecker(ledger *Ledger, enforcement quota.Enforcement) *Checker {
+func NewChecker(ledger *Ledger, enforcement Enforcement) *Checker {
 	return &Checker{ledger: ledger, enforcement: enforcement, reported: map[cause]string{}}
 }
 
 // Check is called after a change of the topic was added. Nothing tells which call of a plan is the last, so the call
 // that crosses a limit reports it, even if the topic that grows is another one.
 func (c *Checker) Check(topic string) []problem.Problem {
-	if c.enforcement == quota.Off {
+	if c.enforcement == Off {
 		return nil
 	}
 
@@ -152,7 +151,7 @@ func (c *Checker) isFirst(why cause, b *booking) bool {
 
 // reject applies the enforcement to an error. Only an error needs the footer, which says how to get past it.
 func (c *Checker) reject(p problem.Problem, footer string) []problem.Problem {
-	if c.enforcement == quota.Warn {
+	if c.enforcement == Warn {
 		p.Severity = problem.Warning
 	} else if footer != "" {
 		p.Detail += "\n" + footer

@@ -13,9 +13,9 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
@@ -24,7 +24,7 @@ import (
 type scenario struct {
 	name     string
 	cluster  *fixture
-	settings quota.Settings
+	settings storagelimit.Settings
 	changes  []storagelimit.Change
 	want     string
 	says     string
@@ -32,7 +32,7 @@ type scenario struct {
 
 func scenarios() []scenario {
 	var all []scenario
-	add := func(name string, f *fixture, s quota.Settings, want, says string, changes ...storagelimit.Change) {
+	add := func(name string, f *fixture, s storagelimit.Settings, want, says string, changes ...storagelimit.Change) {
 		all = append(all, scenario{name, f, s, changes, want, says})
 	}
 	compacted := func(partitions int64) plan.State {
@@ -56,7 +56,7 @@ func scenarios() []scenario {
 			change("new", sized(1, 1, 761), 0), change("old", timed(700), 9999))
 	}
 
-	large := quota.Settings{CapacityBytes: 30 * gib, LimitPercent: 100, Enforcement: quota.Error}
+	large := storagelimit.Settings{CapacityBytes: 30 * gib, LimitPercent: 100, Enforcement: storagelimit.Error}
 	add("compacted topics count what they store", newFixture(3, 10*gib).with("keys", compacted(3), 9*gib, day), large,
 		rejected, "only 3221225472 bytes", change("new", sized(3, 1, 1024), 0))
 
@@ -64,7 +64,7 @@ func scenarios() []scenario {
 	two := func(days int64) *fixture {
 		return small().with("a", timed(days), 10*mib, 3*day).with("b", timed(3), 10*mib, 3*day)
 	}
-	for _, s := range []quota.Settings{reserved, measured} {
+	for _, s := range []storagelimit.Settings{reserved, measured} {
 		add("longer retention fits", two(3), s, passes, "", change("b", timed(50), 0))
 		add("longer retention does not", two(3), s, rejected, `"retention.ms"`, change("b", timed(5000), 0))
 		add("both in one plan", two(3), s, rejected, "", change("a", timed(50), 0), change("b", timed(50), 0))
@@ -95,8 +95,14 @@ func scenarios() []scenario {
 
 	busy := func(mebibytes int64) *fixture { return small().with("old", timed(7), mebibytes*mib, hour) }
 	add("allowance", busy(270), measured, aboveLimit, "", change("new", timed(7), 0))
-	add("allowance and estimate round alike", newFixture(3, 1001).with("old", timed(7), 900, hour), measured, aboveLimit,
-		"", change("new", timed(7), 0))
+	add(
+		"allowance and estimate round alike",
+		newFixture(3, 1001).with("old", timed(7), 900, hour),
+		measured,
+		aboveLimit,
+		"",
+		change("new", timed(7), 0),
+	)
 	add("allowance used up", busy(270), measured, rejected, "", change("a", timed(7), 0), change("b", timed(7), 0))
 	add("no allowance at 95 %", busy(285), measured, rejected, "", change("new", timed(7), 0))
 
@@ -129,8 +135,8 @@ func scenarios() []scenario {
 	}
 	add("many small topics spread out", small(), reserved, passes, "", many...)
 
-	partitions := quota.Settings{MaxPartitions: 10, Enforcement: quota.Error}
-	replicas := quota.Settings{MaxReplicasPerBroker: 10, Enforcement: quota.Error}
+	partitions := storagelimit.Settings{MaxPartitions: 10, Enforcement: storagelimit.Error}
+	replicas := storagelimit.Settings{MaxReplicasPerBroker: 10, Enforcement: storagelimit.Error}
 	counted := func() *fixture {
 		return small().with("a", sized(3, 3, 1), 0, 0).with("__consumer_offsets", compacted(6), 0, 0)
 	}
@@ -146,7 +152,7 @@ func scenarios() []scenario {
 		change("a", sized(12, 3, 1), 0))
 	add("a full broker", small().with("a", sized(28, 1, 1), 0, 0), replicas,
 		"warning: Broker may exceed the partition limit", "broker 0", change("b", sized(1, 1, 1), 0))
-	for _, s := range []quota.Settings{partitions, replicas} {
+	for _, s := range []storagelimit.Settings{partitions, replicas} {
 		add("no new partitions over the limit", small().with("a", sized(12, 3, 1), 0, 0), s, passes, "",
 			change("a", sized(12, 3, 9), 0))
 	}
@@ -157,7 +163,10 @@ func scenarios() []scenario {
 		"warning: Replaced topic may not be created again", "", replaced)
 
 	purged := small().with("a", topic(3, 1, 400*day, unlimited), 3*mib, 2*day).edit(func(f *fixture) {
-		f.Offsets["a"] = slices.Repeat([]quota.Offsets{{Start: 55, LocalStart: 55, Recent: 55, End: 60, RecentAgeMs: 2 * day}}, 3)
+		f.Offsets["a"] = slices.Repeat(
+			[]measurement.Offsets{{Start: 55, LocalStart: 55, Recent: 55, End: 60, RecentAgeMs: 2 * day}},
+			3,
+		)
 	})
 	add("an ambiguous rate", purged, measured, unknown, "lower rate only", change("b", timed(1), 100))
 	return all
@@ -171,7 +180,11 @@ func TestCheck_VerdictInEitherOrder(t *testing.T) {
 			if got, detail := verdict(problems); got != s.want || !strings.Contains(detail, s.says) {
 				t.Errorf("%s: %q, want %q with %q:\n%s", s.name, got, s.want, s.says, detail)
 			}
-			if review := storagelimit.NewReview(ledger, nil); s.want == rejected && (!review.Exceeded || review.Headroom > 0) {
+			if review := storagelimit.NewReview(
+				ledger,
+				nil,
+			); s.want == rejected &&
+				(!review.Exceeded || review.Headroom > 0) {
 				t.Errorf("%s: the review disagrees: %s", s.name, review.Summary())
 			}
 			slices.Reverse(s.changes)
@@ -187,7 +200,7 @@ func TestCheck_VerdictInEitherOrder(t *testing.T) {
 func TestCheck_WarnEnforcementNeverFails(t *testing.T) {
 	t.Parallel()
 	for _, s := range scenarios() {
-		s.settings.Enforcement = quota.Warn
+		s.settings.Enforcement = storagelimit.Warn
 		_, problems := s.cluster.plan(s.settings, s.changes...)
 
 		got, _ := verdict(problems)
@@ -244,7 +257,7 @@ func TestCheck_OneFullMessage(t *testing.T) {
 	}
 
 	warn := reserved
-	warn.Enforcement = quota.Warn
+	warn.Enforcement = storagelimit.Warn
 	if _, problems := small().plan(warn, changes...); len(problems) != 1 {
 		t.Errorf("warnings: %+v", problems)
 	}
@@ -254,7 +267,7 @@ func TestCheck_OnlyReservationsStopAnApply(t *testing.T) {
 	t.Parallel()
 	f := small().with("old", timed(7), 222*mib, hour)
 	for _, test := range []struct {
-		settings quota.Settings
+		settings storagelimit.Settings
 		planned  plan.State
 		want     string
 	}{
@@ -264,7 +277,7 @@ func TestCheck_OnlyReservationsStopAnApply(t *testing.T) {
 		{reserved, sized(3, 3, 82), rejected},
 	} {
 		ledger := storagelimit.NewLedger(&f.Cluster, test.settings, &f.Measurements)
-		checker := storagelimit.NewChecker(ledger, quota.Error)
+		checker := storagelimit.NewChecker(ledger, storagelimit.Error)
 		checker.AfterFirstWrite = true
 
 		ledger.Add(change("new", test.planned, 850))
@@ -287,7 +300,11 @@ func TestCheckTrend(t *testing.T) {
 		{5 * day, 3 * perDay, "within 3 days"},
 		{5 * day, 5 * perDay, "[]"},
 	} {
-		ledger, _ := newFixture(1, perDay+test.free).with("t", topic(1, 1, test.ms, unlimited), perDay, day).plan(measured)
+		ledger, _ := newFixture(
+			1,
+			perDay+test.free,
+		).with("t", topic(1, 1, test.ms, unlimited), perDay, day).
+			plan(measured)
 		if got := fmt.Sprint(storagelimit.CheckTrend(ledger)); !strings.Contains(got, test.says) {
 			t.Errorf("%+v: %s", test, got)
 		}
@@ -304,11 +321,20 @@ func TestMessages_StorageLimit(t *testing.T) {
 
 	f := small().with("orders", timed(500), 10*mib, day)
 	ledger, _ := f.plan(measured)
-	all = slices.Concat(all, storagelimit.CheckTrend(ledger),
-		storagelimit.CheckVisibility(&f.Cluster, "", false, nil, quota.Error),
-		storagelimit.CheckVisibility(&f.Cluster, "", true, map[string]error{"orders": errors.New("denied")}, quota.Warn),
+	all = slices.Concat(
+		all,
+		storagelimit.CheckTrend(ledger),
+		storagelimit.CheckVisibility(&f.Cluster, "", false, nil, storagelimit.Error),
+		storagelimit.CheckVisibility(
+			&f.Cluster,
+			"",
+			true,
+			map[string]error{"orders": errors.New("denied")},
+			storagelimit.Warn,
+		),
 		storagelimit.CheckCapacity(&f.Cluster, storagelimit.Limit{Bytes: gib}, f.Disks),
-		storagelimit.CheckOffline(quota.Disks{Offline: f.Disks.Dirs}))
+		storagelimit.CheckOffline(measurement.Disks{Offline: f.Disks.Dirs}),
+	)
 
 	clear(f.Offsets)
 	ledger, _ = f.plan(measured)
@@ -319,7 +345,11 @@ func TestMessages_StorageLimit(t *testing.T) {
 	all = append(all, storagelimit.CheckUnprojected(ledger)...)
 
 	f.TopicPrefix, f.Platform = "payments.", reservation.EventStreams
-	all = slices.Concat(all, storagelimit.CheckCovered(&f.Cluster, "orders"), storagelimit.CheckCovered(&f.Cluster, "__metrics"),
-		storagelimit.CheckCapacity(&f.Cluster, storagelimit.Limit{}, quota.Disks{}))
+	all = slices.Concat(
+		all,
+		storagelimit.CheckCovered(&f.Cluster, "orders"),
+		storagelimit.CheckCovered(&f.Cluster, "__metrics"),
+		storagelimit.CheckCapacity(&f.Cluster, storagelimit.Limit{}, measurement.Disks{}),
+	)
 	kafkatest.Messages(t, "Storage limit", all)
 }

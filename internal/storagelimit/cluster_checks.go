@@ -10,9 +10,9 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
@@ -21,7 +21,7 @@ import (
 // CheckVisibility reports that topics with the prefix are hidden from the principal, which makes the totals too low.
 // describesAll says whether it may list them all; unreadable are those whose settings it cannot read.
 func CheckVisibility(
-	c *plan.Cluster, prefix string, describesAll bool, unreadable map[string]error, enforcement quota.Enforcement,
+	c *plan.Cluster, prefix string, describesAll bool, unreadable map[string]error, enforcement Enforcement,
 ) []problem.Problem {
 	hidden := slices.DeleteFunc(slices.Sorted(maps.Keys(unreadable)), func(name string) bool {
 		return c.IsInternal(name) || !strings.HasPrefix(name, prefix)
@@ -41,7 +41,7 @@ func CheckVisibility(
 	if c.TopicPrefix == "" {
 		found.Detail += "\nTo count only your team's topics instead, set topic_prefix and its budget in storage_quota."
 	}
-	if enforcement == quota.Error {
+	if enforcement == Error {
 		found.Severity, found.Detail = problem.Error, found.Detail+"\n"+howToOverride
 	}
 	return []problem.Problem{found}
@@ -62,12 +62,12 @@ func CheckCovered(c *plan.Cluster, name string) []problem.Problem {
 }
 
 // CheckCapacity warns about a configuration under which the disks fill up before the limit is reached.
-func CheckCapacity(c *plan.Cluster, limit Limit, disks quota.Disks) []problem.Problem {
+func CheckCapacity(c *plan.Cluster, limit Limit, disks measurement.Disks) []problem.Problem {
 	var total int64
 	for _, disk := range disks.Brokers {
 		total = plus(total, disk.TotalBytes)
 	}
-	if total > 0 && len(disks.Silent)+len(disks.Offline) == 0 && total < limit.Bytes {
+	if total > 0 && len(disks.Unresponsive)+len(disks.Offline) == 0 && total < limit.Bytes {
 		return []problem.Problem{problem.Warnf("", "Storage limit is larger than the disks",
 			"The limit is %s, but the brokers' disks have %s. Unless they scale automatically, lower capacity_bytes.",
 			readable(limit.Bytes), readable(total))}
@@ -84,7 +84,7 @@ func CheckCapacity(c *plan.Cluster, limit Limit, disks quota.Disks) []problem.Pr
 }
 
 // CheckOffline warns about log directories that have failed.
-func CheckOffline(disks quota.Disks) []problem.Problem {
+func CheckOffline(disks measurement.Disks) []problem.Problem {
 	if len(disks.Offline) == 0 {
 		return nil
 	}
@@ -126,7 +126,11 @@ func CheckTrend(l *Ledger) []problem.Problem {
 	for name, b := range l.bookings {
 		if t := b.topic; l.isMeasured() && t.rate != nil && l.cluster.Counts(name) {
 			growing = append(growing, growth{
-				daily: times(t.rate.low, t.bounds.replicas*dayMs/1000), total: t.projectedSize(t.bounds, 0) - t.storedBytes(),
+				daily: times(
+					t.rate.low,
+					t.bounds.replicas*dayMs/1000,
+				),
+				total: t.projectedSize(t.bounds, 0) - t.storedBytes(),
 			})
 		}
 	}

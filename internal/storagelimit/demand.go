@@ -6,8 +6,8 @@ package storagelimit
 import (
 	"slices"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 )
 
 // demand is what one topic needs in the bins of a layout, beyond what it already uses.
@@ -68,7 +68,10 @@ func (d *demand) addNew(l *layout, u unplacedReplicas) {
 // addCopies adds the replicas that an existing partition needs to reach a replication factor.
 func (d *demand) addCopies(l *layout, assigned []int64, replicas, size int64) {
 	if missing := replicas - int64(len(assigned)); missing > 0 {
-		others := slices.DeleteFunc(slices.Clone(l.brokers), func(id int64) bool { return slices.Contains(assigned, id) })
+		others := slices.DeleteFunc(
+			slices.Clone(l.brokers),
+			func(id int64) bool { return slices.Contains(assigned, id) },
+		)
 		d.addNew(l, unplacedReplicas{partitions: 1, copies: missing, brokers: others, size: size, eventual: size})
 	}
 }
@@ -106,7 +109,7 @@ func (a *accountant) diskDemand(t *topic, change Change) demand {
 	l := a.diskLayout
 	for id, assigned := range t.state.Assignments {
 		need := a.partitionNeed(t, int64(id), planned, change)
-		partition := quota.Partition{Topic: t.name, ID: int32(id)}
+		partition := measurement.Partition{Topic: t.name, ID: int32(id)}
 		for _, broker := range assigned {
 			if i, found := l.find(broker, partition); found {
 				size := max(0, need.size-l.bins[i].replicas[partition])

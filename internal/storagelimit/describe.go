@@ -151,7 +151,11 @@ func describeDisk(l *Ledger, caller *booking, kind growthKind) (*booking, string
 	}
 	needs := growth(b)
 	others := new(big.Int).Sub(&l.disks.loads[i].total, big.NewInt(needs))
-	largest := largestTopics(l, func(b *booking) int64 { return plus(stored[b.topic.name], b.disks.sizeIn(i)) }, readable)
+	largest := largestTopics(
+		l,
+		func(b *booking) int64 { return plus(stored[b.topic.name], b.disks.sizeIn(i)) },
+		readable,
+	)
 
 	return b, fmt.Sprintf("Topic %q needs another %s on %s, but only %s is available there.\n%s\n\n"+
 		"  used now               %12s\n  growth of other topics %12s\n  disk size              %12s\n%s",
@@ -204,9 +208,15 @@ func describePartitions(l *Ledger, b *booking) string {
 		fix = fmt.Sprintf("To fit, set partitions = %d.", most)
 	}
 
-	return fmt.Sprintf("Topic %q adds %s, which makes %d in total (without replicas), but max_partitions is %d.\n%s\n%s",
-		b.topic.name, units.Count(b.addedPartitions(), "partition"), l.partitions, limit, fix,
-		largestTopics(l, func(b *booking) int64 { return b.partitions }, func(n int64) string { return fmt.Sprint(n) }))
+	return fmt.Sprintf(
+		"Topic %q adds %s, which makes %d in total (without replicas), but max_partitions is %d.\n%s\n%s",
+		b.topic.name,
+		units.Count(b.addedPartitions(), "partition"),
+		l.partitions,
+		limit,
+		fix,
+		largestTopics(l, func(b *booking) int64 { return b.partitions }, func(n int64) string { return fmt.Sprint(n) }),
+	)
 }
 
 func describeReplicas(l *Ledger, b *booking) string {
@@ -216,6 +226,11 @@ func describeReplicas(l *Ledger, b *booking) string {
 		fix = fmt.Sprintf("To fit, set partitions = %d.", most)
 	}
 
-	return fmt.Sprintf("With topic %q, a broker would have at least %d replicas, but max_replicas_per_broker is %d.\n%s",
-		b.topic.name, max(l.replicas.fullest(), limit+1), limit, fix)
+	return fmt.Sprintf(
+		"With topic %q, a broker would have at least %d replicas, but max_replicas_per_broker is %d.\n%s",
+		b.topic.name,
+		max(l.replicas.fullest(), limit+1),
+		limit,
+		fix,
+	)
 }

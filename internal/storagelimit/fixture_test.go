@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
@@ -34,8 +34,12 @@ const (
 )
 
 var (
-	reserved = quota.Settings{CapacityBytes: 900 * mib, LimitPercent: 85, Enforcement: quota.Error}
-	measured = quota.Settings{Accounting: quota.Measured, LimitPercent: 85, Enforcement: quota.Error}
+	reserved = storagelimit.Settings{CapacityBytes: 900 * mib, LimitPercent: 85, Enforcement: storagelimit.Error}
+	measured = storagelimit.Settings{
+		Accounting:   storagelimit.Measured,
+		LimitPercent: 85,
+		Enforcement:  storagelimit.Error,
+	}
 )
 
 // topic has segments of 4 MiB and no index files.
@@ -77,16 +81,16 @@ type fixture struct {
 func newFixture(brokers int64, dirs ...int64) *fixture {
 	f := &fixture{}
 	f.Platform, f.Topics, f.NewTopic.Settings = reservation.Kafka, map[string]plan.State{}, topicconfig.KafkaDefaults()
-	f.Disks = quota.Disks{Brokers: map[int64]quota.Disk{}, Topics: map[string]quota.Stored{}}
-	f.Offsets = map[string][]quota.Offsets{}
+	f.Disks = measurement.Disks{Brokers: map[int64]measurement.Disk{}, Topics: map[string]measurement.Stored{}}
+	f.Offsets = map[string][]measurement.Offsets{}
 
 	for broker := range brokers {
 		f.BrokerIDs = append(f.BrokerIDs, broker)
 		for i, size := range dirs {
-			f.Disks.Brokers[broker] = quota.Disk{TotalBytes: f.Disks.Brokers[broker].TotalBytes + size}
-			f.Disks.Dirs = append(f.Disks.Dirs, quota.LogDir{
-				Broker: broker, Path: fmt.Sprint("/data/", i), Disk: quota.Disk{TotalBytes: size},
-				Replicas: map[quota.Partition]int64{},
+			f.Disks.Brokers[broker] = measurement.Disk{TotalBytes: f.Disks.Brokers[broker].TotalBytes + size}
+			f.Disks.Dirs = append(f.Disks.Dirs, measurement.LogDir{
+				Broker: broker, Path: fmt.Sprint("/data/", i), Disk: measurement.Disk{TotalBytes: size},
+				Replicas: map[measurement.Partition]int64{},
 			})
 		}
 	}
@@ -104,19 +108,19 @@ func (f *fixture) with(name string, state plan.State, bytes, spanMs int64) *fixt
 		for replica := range state.ReplicationFactor {
 			dirs = append(dirs, int(id+replica)%len(f.BrokerIDs)*len(f.Disks.Dirs)/len(f.BrokerIDs))
 		}
-		f.addPartition(name, dirs, bytes, quota.Offsets{End: bytes, RecentAgeMs: spanMs})
+		f.addPartition(name, dirs, bytes, measurement.Offsets{End: bytes, RecentAgeMs: spanMs})
 	}
 	return f
 }
 
-func (f *fixture) addPartition(name string, dirs []int, bytes int64, offsets quota.Offsets) {
+func (f *fixture) addPartition(name string, dirs []int, bytes int64, offsets measurement.Offsets) {
 	state, stored := f.Topics[name], f.Disks.Topics[name]
 	id := int32(len(state.Assignments))
 
 	var brokers []int64
 	for _, i := range dirs {
 		dir := &f.Disks.Dirs[i]
-		dir.Replicas[quota.Partition{Topic: name, ID: id}] = bytes
+		dir.Replicas[measurement.Partition{Topic: name, ID: id}] = bytes
 		dir.UsedBytes += bytes
 
 		broker := f.Disks.Brokers[dir.Broker]
@@ -140,7 +144,7 @@ func (f *fixture) edit(edit func(*fixture)) *fixture {
 
 // plan books and checks changes in the given order.
 func (f *fixture) plan(
-	settings quota.Settings, changes ...storagelimit.Change,
+	settings storagelimit.Settings, changes ...storagelimit.Change,
 ) (*storagelimit.Ledger, []problem.Problem) {
 	measurements := &f.Measurements
 	if !f.Platform.Measures() || !settings.LimitsStorage() {

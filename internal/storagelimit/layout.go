@@ -8,8 +8,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 )
 
 // bin is a place for replicas: a log directory or broker with a size in bytes, or a broker with a limit on replicas.
@@ -17,7 +17,7 @@ type bin struct {
 	broker     int64
 	path       string // empty if the bin is the whole broker
 	size, used int64
-	replicas   map[quota.Partition]int64 // the part of used that belongs to each replica
+	replicas   map[measurement.Partition]int64 // the part of used that belongs to each replica
 }
 
 func (b bin) String() string {
@@ -49,7 +49,7 @@ func newLayout(bins []bin) *layout {
 }
 
 // find returns the bin of a replica. There is none if its broker or log directory is offline.
-func (l *layout) find(broker int64, partition quota.Partition) (int, bool) {
+func (l *layout) find(broker int64, partition measurement.Partition) (int, bool) {
 	bins := l.byBroker[broker]
 	for _, i := range bins {
 		if _, found := l.bins[i].replicas[partition]; found || len(bins) == 1 {
@@ -87,12 +87,15 @@ func newBrokerLayout(c *plan.Cluster, maxReplicas int64) *layout {
 	return newLayout(bins)
 }
 
-func newDiskLayout(c *plan.Cluster, capacity int64, disks quota.Disks) *layout {
+func newDiskLayout(c *plan.Cluster, capacity int64, disks measurement.Disks) *layout {
 	share := divideUp(capacity, int64(max(len(allBrokers(c)), 1)))
 
 	var bins []bin
 	for _, broker := range c.BrokerIDs {
-		dirs := slices.DeleteFunc(slices.Clone(disks.Dirs), func(dir quota.LogDir) bool { return dir.Broker != broker })
+		dirs := slices.DeleteFunc(
+			slices.Clone(disks.Dirs),
+			func(dir measurement.LogDir) bool { return dir.Broker != broker },
+		)
 		reported := disks.Brokers[broker].TotalBytes
 
 		switch {
@@ -108,7 +111,7 @@ func newDiskLayout(c *plan.Cluster, capacity int64, disks quota.Disks) *layout {
 }
 
 // directoryBins scales a broker's directories up to its share of capacity_bytes, to allow for storage autoscaling.
-func directoryBins(dirs []quota.LogDir, reported, share int64) []bin {
+func directoryBins(dirs []measurement.LogDir, reported, share int64) []bin {
 	var bins []bin
 	for _, dir := range dirs {
 		b := bin{
@@ -124,8 +127,8 @@ func directoryBins(dirs []quota.LogDir, reported, share int64) []bin {
 }
 
 // brokerBin merges the directories of a broker that does not report their sizes.
-func brokerBin(broker int64, dirs []quota.LogDir, size int64) bin {
-	b := bin{broker: broker, size: size, replicas: map[quota.Partition]int64{}}
+func brokerBin(broker int64, dirs []measurement.LogDir, size int64) bin {
+	b := bin{broker: broker, size: size, replicas: map[measurement.Partition]int64{}}
 	for _, dir := range dirs {
 		for partition, bytes := range dir.Replicas {
 			b.replicas[partition] = bytes

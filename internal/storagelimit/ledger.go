@@ -10,7 +10,6 @@ import (
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -32,12 +31,12 @@ type Ledger struct {
 
 // NewLedger books the cluster as it is. The measurements are nil if they were not read. Measured accounting then has no
 // storage limit, and reserved accounting only knows the declared rates.
-func NewLedger(c *plan.Cluster, settings quota.Settings, measurements *Measurements) *Ledger {
+func NewLedger(c *plan.Cluster, settings Settings, measurements *Measurements) *Ledger {
 	var m Measurements
 	if measurements != nil {
 		m = *measurements
-	} else if settings.Accounting == quota.Measured {
-		settings.Accounting, settings.CapacityBytes = quota.Reserved, 0
+	} else if settings.Accounting == Measured {
+		settings.Accounting, settings.CapacityBytes = Reserved, 0
 	}
 
 	l := &Ledger{
@@ -177,7 +176,10 @@ func (l *Ledger) fitsReplicas(b *booking) bool {
 
 // ranked returns the bookings with a positive value, in descending order of it.
 func (l *Ledger) ranked(value func(*booking) int64) []*booking {
-	bookings := slices.DeleteFunc(slices.Collect(maps.Values(l.bookings)), func(b *booking) bool { return value(b) <= 0 })
+	bookings := slices.DeleteFunc(
+		slices.Collect(maps.Values(l.bookings)),
+		func(b *booking) bool { return value(b) <= 0 },
+	)
 	slices.SortFunc(bookings, func(a, b *booking) int {
 		return cmp.Or(cmp.Compare(value(b), value(a)), cmp.Compare(a.topic.name, b.topic.name))
 	})

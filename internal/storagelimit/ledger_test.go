@@ -12,7 +12,6 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
@@ -27,8 +26,8 @@ func eventStreams(topics map[string]plan.State) *fixture {
 	return small().edit(func(f *fixture) { f.Platform, f.Topics = reservation.EventStreams, topics })
 }
 
-func capacity(bytes, percent int64) quota.Settings {
-	return quota.Settings{CapacityBytes: bytes, LimitPercent: percent, Enforcement: quota.Error}
+func capacity(bytes, percent int64) storagelimit.Settings {
+	return storagelimit.Settings{CapacityBytes: bytes, LimitPercent: percent, Enforcement: storagelimit.Error}
 }
 
 func TestLedger_NinetyPercentRule(t *testing.T) {
@@ -74,7 +73,14 @@ func TestLedger_EventStreamsFollowsTheReservedSizeRule(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		sizes := rapid.MapOf(rapid.StringMatching("[a-h]"), rapid.Int64Range(0, 50))
-		live, planned, limit := sizes.Draw(t, "live"), sizes.Draw(t, "planned"), rapid.Int64Range(1, 300).Draw(t, "limit")
+		live, planned, limit := sizes.Draw(
+			t,
+			"live",
+		), sizes.Draw(
+			t,
+			"planned",
+		), rapid.Int64Range(1, 300).
+			Draw(t, "limit")
 
 		var peak int64
 		topics := map[string]plan.State{}

@@ -10,7 +10,7 @@ import (
 	"math/big"
 	"slices"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 )
 
 // Under measured accounting, a plan may exceed the limit if it adds at most allowancePercent of the capacity and the
@@ -48,7 +48,7 @@ func (l Limit) headroom(total, growth *big.Int) *big.Int {
 }
 
 // ConfiguredLimit is limit_percent of capacity_bytes.
-func ConfiguredLimit(s quota.Settings) Limit {
+func ConfiguredLimit(s Settings) Limit {
 	return Limit{
 		Bytes: fraction(s.CapacityBytes, s.LimitPercent, 100), CapacityBytes: s.CapacityBytes,
 		basis: fmt.Sprintf("%d %% of %s", s.LimitPercent, readable(s.CapacityBytes)),
@@ -57,9 +57,9 @@ func ConfiguredLimit(s quota.Settings) Limit {
 
 // measuredLimit lets topics grow evenly from their stored size until the fullest broker reaches limit_percent. A
 // configured capacity counts as one broker.
-func measuredLimit(s quota.Settings, brokers map[int64]quota.Disk, stored int64) Limit {
+func measuredLimit(s Settings, brokers map[int64]measurement.Disk, stored int64) Limit {
 	if s.HasCapacity() {
-		brokers = map[int64]quota.Disk{0: {TotalBytes: s.CapacityBytes, UsedBytes: stored}}
+		brokers = map[int64]measurement.Disk{0: {TotalBytes: s.CapacityBytes, UsedBytes: stored}}
 	}
 
 	fullest := func(percent int64) (broker, room int64) {

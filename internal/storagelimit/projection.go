@@ -6,15 +6,15 @@ package storagelimit
 import (
 	"math/big"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 )
 
 // Measurements are what the brokers report about their disks and partitions.
 type Measurements struct {
-	Disks   quota.Disks
-	Offsets map[string][]quota.Offsets
+	Disks   measurement.Disks
+	Offsets map[string][]measurement.Offsets
 }
 
 // topic is what is known about a topic before the plan. Only the name is set for a new one.
@@ -24,7 +24,7 @@ type topic struct {
 	state    plan.State
 	bounds   bounds
 	reserved reservation.Amount
-	stored   quota.Stored
+	stored   measurement.Stored
 	rate     *measuredRate // nil unless it is steady
 	// offsetsMissing is set if the topic has data, but its leaders did not report its offsets.
 	offsetsMissing bool

@@ -6,8 +6,8 @@ package storagelimit_test
 import (
 	"testing"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 )
 
 // Growth is the difference between two projected sizes. "timed" and "far" are written at 1,000 B/s, "sized" is at its
@@ -29,7 +29,7 @@ func TestProjection_GrowthOfEveryKindOfChange(t *testing.T) {
 		with("both", kept(1, 1, day, -1, both), perDay, day).
 		with("keys", kept(1, 1, day, -1, compact), 1000, day).
 		with("far", kept(1, 2, 7*day, -1, tiered...), hour, day)
-	f.Offsets["far"] = []quota.Offsets{{LocalStart: 2300, RemoteEnd: 2300, RecentAgeMs: day, End: 2400}}
+	f.Offsets["far"] = []measurement.Offsets{{LocalStart: 2300, RemoteEnd: 2300, RecentAgeMs: day, End: 2400}}
 
 	for name, test := range map[string]struct {
 		topic          string

@@ -10,12 +10,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
 // review plans reservations in GiB beside "live", which reserves 100 GiB. 0 is no size limit.
-func review(settings quota.Settings, planned map[string]int64) storagelimit.Review {
+func review(settings storagelimit.Settings, planned map[string]int64) storagelimit.Review {
 	live := map[string]plan.State{"live": reserving(1, 100*gib)}
 	if _, ok := planned["free"]; ok {
 		live["free"] = reserving(1, 0)
@@ -48,9 +47,9 @@ func TestReview_Summary(t *testing.T) {
 		}
 	}
 
-	const want = "100.0 GiB reserved, 100.0 GiB after this plan, no limit; not counted: 1 topic without a size limit; " +
-		"2 of 9 partitions"
-	if got := review(quota.Settings{MaxPartitions: 9}, map[string]int64{"new": 0}).Summary(); got != want {
+	const want = "100.0 GiB reserved, 100.0 GiB after this plan, no limit; " +
+		"not counted: 1 topic without a size limit; 2 of 9 partitions"
+	if got := review(storagelimit.Settings{MaxPartitions: 9}, map[string]int64{"new": 0}).Summary(); got != want {
 		t.Error(got)
 	}
 }
@@ -58,7 +57,7 @@ func TestReview_Summary(t *testing.T) {
 func TestReview_HeadroomIsExactlyWhatPasses(t *testing.T) {
 	t.Parallel()
 	f := small().with("old", timed(21), 30*mib, 3*day)
-	for _, settings := range []quota.Settings{reserved, measured} {
+	for _, settings := range []storagelimit.Settings{reserved, measured} {
 		ledger, _ := f.plan(settings)
 		headroom := storagelimit.NewReview(ledger, nil).Headroom
 

@@ -9,8 +9,8 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 )
 
 // This file models brokers' disks independently of the product: producers write at a constant rate, segments roll, and
@@ -92,7 +92,12 @@ func (c simulatedCluster) apply(random *rand.Rand, name string, after simulatedT
 		log := simulatedLog{createdMs: c.now, oldMs: c.now}
 		if id < len(before.logs) {
 			log = before.logs[id]
-			log.oldMs, log.dirs = before.oldest(id, c.now), slices.Clone(log.dirs[:min(before.replicas, after.replicas)])
+			log.oldMs, log.dirs = before.oldest(
+				id,
+				c.now,
+			), slices.Clone(
+				log.dirs[:min(before.replicas, after.replicas)],
+			)
 		}
 
 		for next := start + id; len(log.dirs) < int(after.replicas); next++ {
@@ -137,8 +142,8 @@ func (c simulatedCluster) observe() *fixture {
 		for id, log := range t.logs {
 			offsetAt := func(ms int64) int64 { return (ms - log.createdMs) * t.partitionRate(id) / 1000 }
 			oldest := t.oldest(id, c.now)
-			recent := max(oldest, c.now-quota.RecentMs)
-			f.addPartition(name, log.dirs, t.size(id, c.now), quota.Offsets{
+			recent := max(oldest, c.now-measurement.RecentMs)
+			f.addPartition(name, log.dirs, t.size(id, c.now), measurement.Offsets{
 				Start: offsetAt(oldest), LocalStart: offsetAt(oldest), RemoteEnd: offsetAt(oldest),
 				Recent: offsetAt(recent), RecentAgeMs: c.now - recent, End: offsetAt(c.now),
 			})
@@ -148,7 +153,10 @@ func (c simulatedCluster) observe() *fixture {
 }
 
 func (t simulatedTopic) state() plan.State {
-	settings := []string{fmt.Sprint("segment.ms=", simulatedSegmentMs), fmt.Sprint("segment.bytes=", simulatedSegmentBytes)}
+	settings := []string{
+		fmt.Sprint("segment.ms=", simulatedSegmentMs),
+		fmt.Sprint("segment.bytes=", simulatedSegmentBytes),
+	}
 	if t.compacted {
 		settings = append(settings, "cleanup.policy=compact")
 	}

@@ -14,7 +14,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
@@ -23,7 +22,7 @@ type simulation struct {
 	t        *testing.T
 	seed     uint64
 	random   *rand.Rand
-	settings quota.Settings
+	settings storagelimit.Settings
 	counts   map[string]int
 }
 
@@ -173,7 +172,8 @@ func (s *simulation) step(before simulatedCluster) simulatedCluster {
 
 	s.counts["rejected"]++
 	if overflow == 0 && total <= after.dirBytes*int64(len(without))*85/100 {
-		s.counts["rejected, would have fitted within the limit: "+string(cmp.Or(s.settings.Accounting, quota.Reserved))]++
+		accounting := cmp.Or(s.settings.Accounting, storagelimit.Reserved)
+		s.counts["rejected, would have fitted within the limit: "+string(accounting)]++
 	}
 	s.split(before, planned)
 	return before

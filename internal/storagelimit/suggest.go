@@ -68,7 +68,11 @@ type search struct {
 func (s search) fits(state plan.State) bool {
 	l := s.ledger
 	trial := l.evaluate(s.booking.topic, Change{
-		States: []plan.State{state}, DeclaredRate: s.booking.change.DeclaredRate, RaisesRate: s.booking.change.RaisesRate,
+		States: []plan.State{
+			state,
+		},
+		DeclaredRate: s.booking.change.DeclaredRate,
+		RaisesRate:   s.booking.change.RaisesRate,
 	})
 	trial.counted = max(trial.counted, trial.firstReservation)
 	l.put(trial)

@@ -7,8 +7,8 @@ import (
 	"math/big"
 	"slices"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 )
 
 // Usage is what a topic stores and how fast it is written. A nil value is unknown.
@@ -22,7 +22,7 @@ type Usage struct {
 }
 
 // UsageOf measures a topic from its size and the offsets of its partitions.
-func UsageOf(c *plan.Cluster, name string, stored quota.Stored, partitions []quota.Offsets) Usage {
+func UsageOf(c *plan.Cluster, name string, stored measurement.Stored, partitions []measurement.Offsets) Usage {
 	live, visible := c.Topics[name]
 	if !visible {
 		return Usage{DiskBytes: new(stored.ReplicaBytes * stored.Replicas)}
@@ -69,14 +69,14 @@ func (r *measuredRate) isAmbiguous() bool { return r.low < r.high }
 // topicLog is the evidence from which a rate is measured.
 type topicLog struct {
 	bounds     bounds
-	stored     quota.Stored
-	partitions []quota.Offsets
+	stored     measurement.Stored
+	partitions []measurement.Offsets
 }
 
 // isMeasurable is false if offsets have gaps from compaction, are missing, or have timestamps in the future.
 func (l topicLog) isMeasurable() bool {
 	return l.bounds.deletes && !l.bounds.compacts && int64(len(l.partitions)) >= l.bounds.partitions &&
-		!slices.ContainsFunc(l.partitions, func(p quota.Offsets) bool { return p.RecentAgeMs < -hourMs })
+		!slices.ContainsFunc(l.partitions, func(p measurement.Offsets) bool { return p.RecentAgeMs < -hourMs })
 }
 
 // local returns the records on the brokers and their size in one replica.
@@ -118,7 +118,9 @@ func (l topicLog) rate() *measuredRate {
 		return nil
 	}
 	if total.Sign() == 0 {
-		return &measuredRate{steady: slices.ContainsFunc(l.partitions, func(p quota.Offsets) bool { return p.End > 0 })}
+		return &measuredRate{
+			steady: slices.ContainsFunc(l.partitions, func(p measurement.Offsets) bool { return p.End > 0 }),
+		}
 	}
 
 	atRetention := l.isAtRetention(span)
@@ -139,7 +141,7 @@ func (l topicLog) spanMs() int64 {
 	var span int64
 	for _, p := range l.partitions {
 		if p.Recent > p.Start {
-			return quota.RecentMs
+			return measurement.RecentMs
 		}
 		if p.Recent < p.End {
 			span = max(span, p.RecentAgeMs)
@@ -154,7 +156,7 @@ func (l topicLog) periodMs(id int, span int64) int64 {
 	p := l.partitions[id]
 	switch {
 	case p.Recent > p.Start:
-		return quota.RecentMs
+		return measurement.RecentMs
 	case p.Start == 0:
 		return max(span, hourMs)
 	case l.isAtSizeLimit(id):

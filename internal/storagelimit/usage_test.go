@@ -8,8 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/quota"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
@@ -24,7 +24,7 @@ func TestUsage(t *testing.T) {
 		return topicconfig.Settings{"retention.ms": ms, "segment.ms": "7200000"}
 	}
 	sized := topicconfig.Settings{"retention.bytes": "1000", "segment.bytes": "24"}.Over(keep("-1"))
-	type offsets = []quota.Offsets
+	type offsets = []measurement.Offsets
 	tenMinutes := offsets{{Start: 9, LocalStart: 9, RemoteEnd: 9, Recent: 9, RecentAgeMs: hour / 6, End: 18}}
 	const unknown, young = -1, "a minute old, with segments that are full sooner"
 	for name, tt := range map[string]struct {
@@ -86,7 +86,7 @@ func TestUsage(t *testing.T) {
 			Partitions: int64(len(tt.offsets)), ReplicationFactor: 3,
 			Settings: tt.settings.Over(topicconfig.KafkaDefaults()),
 		}}}
-		got := storagelimit.UsageOf(&cluster, "t", quota.Stored{ReplicaBytes: stored, Replicas: 2}, tt.offsets)
+		got := storagelimit.UsageOf(&cluster, "t", measurement.Stored{ReplicaBytes: stored, Replicas: 2}, tt.offsets)
 		known := func(n int64) *int64 {
 			if n == unknown {
 				return nil
@@ -103,7 +103,12 @@ func TestUsage(t *testing.T) {
 
 	// A partition without a leader reports no offsets. A rate without it would be too low.
 	leaderless := plan.Cluster{Topics: map[string]plan.State{"t": {Partitions: 2, Settings: keep("82800000")}}}
-	partial := storagelimit.UsageOf(&leaderless, "t", quota.Stored{ReplicaBytes: stored}, offsets{{RecentAgeMs: day, End: 9}})
+	partial := storagelimit.UsageOf(
+		&leaderless,
+		"t",
+		measurement.Stored{ReplicaBytes: stored},
+		offsets{{RecentAgeMs: day, End: 9}},
+	)
 	if partial.BytesPerSecond != nil {
 		t.Errorf("%d bytes per second from one of two partitions", *partial.BytesPerSecond)
 	}

@@ -143,7 +143,8 @@ func (c *Checker) warnUnknownGrowth(b *booking) []problem.Problem {
 		reason = whyUnmeasured(b, after)
 	case !l.isEstimated(b.topic, after, b.change.DeclaredRate):
 	case after.retentionBytes != nil && !fitsDisk:
-		reason = "Its size limit per partition is larger than any disk. Lower it, or set " + topicconfig.Throughput + "."
+		reason = "Its size limit per partition is larger than any disk. Lower it, or set " +
+			topicconfig.Throughput + "."
 	case after.deletes && after.retentionMs == nil:
 		reason = "It has no time-based retention, and its rate is unknown." + declareRate
 	case l.averages.estimate(after) > 0 || !c.isFirst(noDataToCompare, b):
@@ -202,7 +203,14 @@ func warnFirstReservation(l *Ledger, b *booking) []problem.Problem {
 	if b.deferred() == 0 || !l.limit.isExceededBy(new(big.Int).Add(&l.counted, &l.deferred)) {
 		return nil
 	}
-	return []problem.Problem{problem.Warnf(settingOf(b), "New size limit exceeds the available storage",
-		"Topic %q had no size limit and now reserves %s. This plan passes, but later growth will be rejected. Choose a "+
-			"smaller size, or add storage.", b.topic.name, readable(b.firstReservation))}
+	return []problem.Problem{
+		problem.Warnf(
+			settingOf(b),
+			"New size limit exceeds the available storage",
+			"Topic %q had no size limit and now reserves %s. This plan passes, but later growth will be rejected. "+
+				"Choose a smaller size, or add storage.",
+			b.topic.name,
+			readable(b.firstReservation),
+		),
+	}
 }

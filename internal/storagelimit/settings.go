@@ -1,10 +1,13 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package quota has the inputs of the storage limit.
-package quota
+package storagelimit
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+)
 
 // Enforcement is what happens when growth would exceed the limit.
 type Enforcement string
@@ -67,7 +70,7 @@ func (s Settings) HasCapacity() bool {
 }
 
 // CanMeasure reports whether the size of the disks is configured or reported.
-func (s Settings) CanMeasure(disks Disks) bool {
+func (s Settings) CanMeasure(disks measurement.Disks) bool {
 	return s.HasCapacity() || len(disks.Brokers) > 0
 }
 

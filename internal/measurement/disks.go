@@ -1,7 +1,8 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package quota
+// Package measurement has the types in which brokers report disks, offsets and consumer groups.
+package measurement
 
 // Disks is what the brokers' log dirs tell. It never changes.
 type Disks struct {
@@ -9,8 +10,8 @@ type Disks struct {
 	Brokers map[int64]Disk
 	// Topics is what they hold, by name: also topics that the principal may not describe.
 	Topics map[string]Stored
-	// Silent are the brokers that have replicas and gave no answer.
-	Silent []int64
+	// Unresponsive are the brokers that have replicas and gave no answer.
+	Unresponsive []int64
 	// Dirs are the log directories that are online, and Offline those that have failed.
 	Dirs, Offline []LogDir
 }

@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package quota
+package measurement
 
 // Consumers are the consumer groups of one topic, as far as the principal can see them.
 type Consumers struct {
