@@ -25,14 +25,14 @@ func reservationParameters() []function.Parameter {
 	return []function.Parameter{
 		function.DynamicParameter{
 			Name: "topic",
-			MarkdownDescription: "An object with `partitions`, `replication_factor` and `config` (settings under " +
-				"Kafka's names). Other attributes are ignored.",
+			MarkdownDescription: "An object with `partitions`, `replication_factor` and `config`, as in " +
+				"`kafkastorage_topic`. Other attributes are ignored.",
 		},
 		function.DynamicParameter{
 			Name: "cluster",
-			MarkdownDescription: "`data.kafkastorage_cluster`, or an object such as `{ platform = \"event_streams\" " +
-				"}`. " +
-				"It can have `defaults` for what the topic does not set. Default: `kafka` with its defaults.",
+			MarkdownDescription: "A `kafkastorage_cluster` data source, or an object such as `{ platform = " +
+				"\"event_streams\" }`. Its optional `defaults` map supplies the settings that the topic omits. " +
+				"Default: platform `kafka` and its defaults.",
 		},
 	}
 }
@@ -50,9 +50,9 @@ func (reservedBytesFunction) Definition(
 	resp *function.DefinitionResponse,
 ) {
 	resp.Definition = function.Definition{
-		Summary: "Bytes that a topic reserves",
-		MarkdownDescription: "Computes the bytes that a topic counts towards the storage limit. Null without a " +
-			"size limit.",
+		Summary: "Compute a topic's reserved size",
+		MarkdownDescription: "Computes a topic's [reserved size](../guides/reserved-size.md) in bytes. Returns null " +
+			"if the topic has no size limit.",
 		Parameters: reservationParameters(),
 		Return:     function.Int64Return{},
 	}
@@ -100,12 +100,12 @@ func (reservationFunction) Definition(
 	resp *function.DefinitionResponse,
 ) {
 	resp.Definition = function.Definition{
-		Summary: "How the bytes that a topic reserves are computed",
-		MarkdownDescription: "Computes what a topic reserves, and returns each step: `retention_bytes`, " +
-			"`segment_bytes` and `index_bytes` add up to `per_partition_bytes`. Times `partitions` and `copies` " +
-			"(replicas that count) this is `reserved_bytes`. The other results are `segments`, `unbounded`, `tiered` " +
-			"and `remote_bytes`. " +
-			"The data source `kafkastorage_topic` describes them all.",
+		Summary: "Break down a topic's reserved size",
+		MarkdownDescription: "Computes a topic's [reserved size](../guides/reserved-size.md) and returns its " +
+			"components. `retention_bytes`, `segment_bytes` and `index_bytes` add up to `per_partition_bytes`. " +
+			"Multiplied by `partitions` and `copies` (the counted replicas), that gives `reserved_bytes`. The object " +
+			"also has `segments`, `unbounded`, `tiered` and `remote_bytes`. All are described under `reservation` in " +
+			"the [`kafkastorage_topic`](../data-sources/topic.md) data source.",
 		Parameters: reservationParameters(),
 		Return:     function.ObjectReturn{AttributeTypes: reservationAttributes},
 	}

@@ -24,16 +24,16 @@ func (retentionTimelineFunction) Definition(
 	_ context.Context, _ function.DefinitionRequest, resp *function.DefinitionResponse,
 ) {
 	resp.Definition = function.Definition{
-		Summary: "When a topic's messages are really deleted",
-		MarkdownDescription: "Computes when the messages of one partition are deleted: segment by segment, tier by " +
-			"tier, without a cluster and without a clock. Takes the inputs of " +
-			"[`data.kafkastorage_retention_timeline`](../data-sources/retention_timeline.md), except `topic` and " +
-			"`wait_for`, as one object, and returns the same outputs.",
+		Summary: "Predict when a topic's records are deleted",
+		MarkdownDescription: "Predicts when each segment of a partition is deleted from each tier. The result does " +
+			"not depend on the current time. Takes the arguments of the " +
+			"[`kafkastorage_retention_timeline`](../data-sources/retention_timeline.md) data source, except `topic` " +
+			"and `wait_for`, as one object, and returns the same attributes.",
 		Parameters: []function.Parameter{function.DynamicParameter{
 			Name: "settings",
 			MarkdownDescription: "An object such as " +
 				"`{ config = { \"retention.ms\" = 259200000 }, throughput_bytes_per_second = 8192 }`. " +
-				"The default of `platform` is `kafka`.",
+				"`platform` defaults to `kafka`.",
 		}},
 		Return: function.ObjectReturn{AttributeTypes: TimelineTypes},
 	}

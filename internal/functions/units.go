@@ -36,12 +36,12 @@ func (parseBytesFunction) Definition(
 	resp *function.DefinitionResponse,
 ) {
 	resp.Definition = function.Definition{
-		Summary: "Bytes from a text such as 10GiB",
-		MarkdownDescription: "Reads whole bytes (`\"1048576\"`) or a number with an IEC unit (`\"10GiB\"`, `\"1.5 " +
-			"TiB\"`, or `\"10Gi\"` as in Kubernetes), exactly. " +
-			"K, M, G, KB, MB and GB are errors, because they can mean powers of 1000 or of 1024.",
+		Summary: "Convert a size such as 10GiB to bytes",
+		MarkdownDescription: "Converts a size to an exact number of bytes. Accepts plain bytes (`\"1048576\"`) or a " +
+			"number with an IEC unit (`\"10GiB\"`, `\"1.5 TiB\"`, or `\"10Gi\"` as in Kubernetes). K, M, G, KB, MB " +
+			"and GB are rejected, because they can mean powers of either 1000 or 1024.",
 		Parameters: []function.Parameter{
-			function.StringParameter{Name: "text", MarkdownDescription: "The text to read."},
+			function.StringParameter{Name: "text", MarkdownDescription: "The size to parse."},
 		},
 		Return: function.Int64Return{},
 	}
@@ -84,11 +84,12 @@ func (formatBytesFunction) Definition(
 	resp *function.DefinitionResponse,
 ) {
 	resp.Definition = function.Definition{
-		Summary: "Text such as 10 GiB from bytes",
-		MarkdownDescription: "Prints bytes in the largest IEC unit that needs at most three decimals, else in bytes: " +
-			"`10737418240` is `10 GiB`, `1073741825` is `1073741825 B`. " +
-			"`parse_bytes` returns the same number again.\n\n" +
-			"With `\"readable\"`, prints one decimal of the largest unit, as the messages of a plan do: `4.6 GiB`.",
+		Summary: "Format bytes as a size such as 10 GiB",
+		MarkdownDescription: "Formats a number of bytes exactly, in the largest IEC unit that needs at most three " +
+			"decimals: `10737418240` becomes `10 GiB`, and `1073741825` becomes `1073741825 B`. `parse_bytes` " +
+			"converts the result back.\n" +
+			"\nWith `\"readable\"`, the size is truncated to one decimal of the largest unit, as in the provider's " +
+			"messages: `4.6 GiB`.",
 		Parameters: []function.Parameter{
 			function.Int64Parameter{
 				Name: "bytes", CustomType: tfvalue.WholeNumber{}, MarkdownDescription: "The number of bytes.",
@@ -96,7 +97,7 @@ func (formatBytesFunction) Definition(
 		},
 		VariadicParameter: function.StringParameter{
 			Name:                "form",
-			MarkdownDescription: "`\"readable\"`, or nothing for the exact form.",
+			MarkdownDescription: "`\"readable\"` for the short form. Omit it for the exact form.",
 			Validators:          []function.StringParameterValidator{stringvalidator.OneOf("readable")},
 		},
 		Return: function.StringReturn{},
@@ -132,19 +133,19 @@ func (segmentCountFunction) Definition(
 	resp *function.DefinitionResponse,
 ) {
 	resp.Definition = function.Definition{
-		Summary: "How many segments a partition can have",
-		MarkdownDescription: "floor(retention_bytes / segment_bytes) + 1: the segments within the retention, and the " +
-			"one that is being written.",
+		Summary: "Compute the number of segments in a full partition",
+		MarkdownDescription: "Returns floor(`retention_bytes` / `segment_bytes`) + 1: the segments that size-based " +
+			"retention keeps, plus the active segment.",
 		Parameters: []function.Parameter{
 			function.Int64Parameter{
 				Name:                "retention_bytes",
 				CustomType:          tfvalue.WholeNumber{},
-				MarkdownDescription: "retention.bytes, 0 or more.",
+				MarkdownDescription: "The topic's `retention.bytes`; at least 0.",
 			},
 			function.Int64Parameter{
 				Name:                "segment_bytes",
 				CustomType:          tfvalue.WholeNumber{},
-				MarkdownDescription: "segment.bytes, 1 or more.",
+				MarkdownDescription: "The topic's `segment.bytes`; at least 1.",
 			},
 		},
 		Return: function.Int64Return{},
@@ -181,11 +182,12 @@ func (parseDurationFunction) Definition(
 	resp *function.DefinitionResponse,
 ) {
 	resp.Definition = function.Definition{
-		Summary: "Milliseconds from a text such as 7d",
-		MarkdownDescription: "Reads whole milliseconds (`\"604800000\"`), or whole numbers with `w`, `d`, `h`, `min` " +
-			"(or `m`), `s` or `ms`, added up (`\"7d\"`, `\"1d 12h\"`), exactly.",
+		Summary: "Convert a duration such as 7d to milliseconds",
+		MarkdownDescription: "Converts a duration to milliseconds. Accepts plain milliseconds (`\"604800000\"`) or a " +
+			"sequence of whole numbers with the units `w`, `d`, `h`, `min` (or `m`), `s` and `ms`, such as `\"7d\"` " +
+			"or `\"1d 12h\"`.",
 		Parameters: []function.Parameter{
-			function.StringParameter{Name: "text", MarkdownDescription: "The text to read."},
+			function.StringParameter{Name: "text", MarkdownDescription: "The duration to parse."},
 		},
 		Return: function.Int64Return{},
 	}

@@ -31,8 +31,8 @@ func (d *dataSource) Configure(_ context.Context, req datasource.ConfigureReques
 // same apply creates.
 func waitForAttribute() schema.DynamicAttribute {
 	return schema.DynamicAttribute{
-		MarkdownDescription: "Any value. Terraform reads this data source only when the value is known. Use it if " +
-			"the same apply creates the cluster.",
+		MarkdownDescription: "Any value. Terraform defers reading this data source until the value is known. Use it " +
+			"if the cluster is created in the same apply.",
 		Optional: true,
 	}
 }

@@ -52,45 +52,46 @@ type brokerModel struct {
 // Schema describes the data source.
 func (d *clusterDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "Platform, version, brokers, defaults for new topics and storage limit of the cluster. " +
-			"You can pass it to the functions `reserved_bytes` and `reservation`.",
+		MarkdownDescription: "Reads the cluster's platform, version, brokers, topic defaults and storage limit. You " +
+			"can pass the result to the `reserved_bytes` and `reservation` functions.",
 		Attributes: map[string]schema.Attribute{
 			"wait_for": waitForAttribute(),
 			"platform": schema.StringAttribute{
 				Computed:            true,
-				MarkdownDescription: "The platform of the provider block.",
+				MarkdownDescription: "The provider's `platform`.",
 			},
-			"cluster_id": schema.StringAttribute{Computed: true, MarkdownDescription: "Kafka's id of the cluster."},
+			"cluster_id": schema.StringAttribute{Computed: true, MarkdownDescription: "The cluster ID."},
 			"version": schema.StringAttribute{
 				Computed:            true,
-				MarkdownDescription: "Kafka's version, such as `4.1`. Null if the brokers do not report it.",
+				MarkdownDescription: "The Kafka version, such as `4.1`. Null if it cannot be determined.",
 			},
-			"tiered_storage": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether tiered storage " +
-				"is enabled (`remote.log.storage.system.enable`). Null if your credentials cannot read it."},
+			"tiered_storage": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether the brokers have " +
+				"tiered storage enabled (`remote.log.storage.system.enable`). Null if the provider cannot read that " +
+				"setting."},
 			"brokers": schema.ListNestedAttribute{
 				Computed:            true,
-				MarkdownDescription: "The brokers, ordered by id.",
+				MarkdownDescription: "The brokers, sorted by ID.",
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
-					"id": schema.Int64Attribute{Computed: true, MarkdownDescription: "Node id."},
+					"id": schema.Int64Attribute{Computed: true, MarkdownDescription: "The broker ID."},
 					"rack": schema.StringAttribute{Computed: true, MarkdownDescription: "The broker's rack. Null if " +
 						"none is set."},
 				}},
 			},
 			"defaults": schema.MapAttribute{
 				Computed: true, ElementType: types.StringType,
-				MarkdownDescription: "Defaults for new topics, under Kafka's names for topic settings, with " +
-					"`num.partitions` and `default.replication.factor`. If your credentials cannot read them " +
-					"(`DescribeConfigs` on the cluster), the defaults of the platform.",
+				MarkdownDescription: "Default settings of new topics, keyed by their topic-level names, plus " +
+					"`num.partitions` and `default.replication.factor`. If the provider cannot read them " +
+					"(`DescribeConfigs` on the cluster), the platform's defaults are returned.",
 			},
 			"capacity_bytes": schema.Int64Attribute{Computed: true, MarkdownDescription: capacityDescription},
 			"limit_bytes":    schema.Int64Attribute{Computed: true, MarkdownDescription: limitDescription},
 			"enforcement": schema.StringAttribute{
 				Computed:            true,
-				MarkdownDescription: "The enforcement in force: `error`, `warn` or `off`.",
+				MarkdownDescription: "The effective `enforcement` of the storage limit: `error`, `warn` or `off`.",
 			},
 			"enforcement_source": schema.StringAttribute{
 				Computed:            true,
-				MarkdownDescription: "Where it comes from: `default`, `configuration` or `environment`.",
+				MarkdownDescription: "The source of `enforcement`: `default`, `configuration` or `environment`.",
 			},
 		},
 	}

@@ -69,13 +69,14 @@ func newUsageModel(usage storagelimit.Usage) usageModel {
 // withUsage adds the attributes of a [usageModel].
 func withUsage(attributes map[string]schema.Attribute) map[string]schema.Attribute {
 	for name, description := range map[string]string{
-		"disk_bytes": "Bytes on the brokers' disks now, over all replicas. Null if your credentials lack `Describe` " +
-			"on the cluster.",
-		"remote_bytes": "Bytes in the remote tier now. Before Kafka 3.9, without those that are on the brokers too.",
-		"throughput_bytes_per_second": "What producers write, averaged over the last seven days. It cannot be " +
-			"measured on compacted topics: there it is null, as are `remote_bytes` and `settles_at_bytes`.",
-		"settles_at_bytes": "What `disk_bytes` becomes on average if the topic is written at this rate. Null if " +
-			"nothing limits it.",
+		"disk_bytes": "Current size of all replicas on the brokers' disks, in bytes. Null without " +
+			"`Describe` permission on the cluster.",
+		"remote_bytes": "Estimated current size in the remote tier, in bytes. Before Kafka 3.9, this " +
+			"excludes data that is also on the brokers.",
+		"throughput_bytes_per_second": "Write rate, averaged over the last seven days. Compacted topics cannot be " +
+			"measured, so for them this attribute, `remote_bytes` and `settles_at_bytes` are null.",
+		"settles_at_bytes": "The average `disk_bytes` in the steady state, if the write rate stays the " +
+			"same. Null if retention is unlimited.",
 	} {
 		attributes[name] = schema.Int64Attribute{Computed: true, MarkdownDescription: description}
 	}
@@ -84,31 +85,30 @@ func withUsage(attributes map[string]schema.Attribute) map[string]schema.Attribu
 
 // Schema describes the data source.
 func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
-	const older = " Null if the broker does not answer, or is older than Kafka 3.3."
+	const older = " Null if the broker does not respond or is older than Kafka 3.3."
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "How full the brokers' disks are, and which topics fill them. Needs `Describe` on the " +
-			"cluster.",
+		MarkdownDescription: "Reads disk usage by broker and by topic. Requires `Describe` permission on the cluster.",
 		Attributes: map[string]schema.Attribute{
 			"wait_for": waitForAttribute(),
 			"brokers": schema.ListNestedAttribute{
 				Computed:            true,
-				MarkdownDescription: "The brokers, ordered by id.",
+				MarkdownDescription: "The brokers, sorted by ID.",
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
-					"id": schema.Int64Attribute{Computed: true, MarkdownDescription: "Node id."},
+					"id": schema.Int64Attribute{Computed: true, MarkdownDescription: "The broker ID."},
 					"capacity_bytes": schema.Int64Attribute{
-						Computed: true, MarkdownDescription: "Size of the broker's disks." + older,
+						Computed: true, MarkdownDescription: "Total size of the broker's disks." + older,
 					},
 					"used_bytes": schema.Int64Attribute{
-						Computed: true, MarkdownDescription: "How much of it is in use, by any files." + older,
+						Computed: true, MarkdownDescription: "Used space, including non-Kafka files." + older,
 					},
 					"used_percent": schema.NumberAttribute{
-						Computed: true, MarkdownDescription: "The same in percent, cut to two decimals." + older,
+						Computed: true, MarkdownDescription: "Used percentage, truncated to two decimals." + older,
 					},
 				}},
 			},
 			"topics": schema.ListNestedAttribute{
 				Computed:            true,
-				MarkdownDescription: "All topics on these disks, the largest first.",
+				MarkdownDescription: "All topics on the brokers' disks, largest first.",
 				NestedObject: schema.NestedAttributeObject{Attributes: withUsage(map[string]schema.Attribute{
 					"name":           schema.StringAttribute{Computed: true, MarkdownDescription: topicNameDescription},
 					"reserved_bytes": schema.Int64Attribute{Computed: true, MarkdownDescription: chargedDescription},

@@ -78,30 +78,30 @@ func (d *reservedStorageDataSource) Schema(
 		return schema.ListAttribute{Computed: true, ElementType: types.StringType, MarkdownDescription: description}
 	}
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "What the topics of the cluster reserve now, and what they would reserve with planned " +
-			"topics. Give it the same `local` as the topics.",
+		MarkdownDescription: "Computes the storage that all topics reserve, now and with a set of planned topics, " +
+			"and how much more fits within the storage limit.",
 		Attributes: map[string]schema.Attribute{
 			"planned_topics": schema.MapNestedAttribute{
-				MarkdownDescription: "Planned topics by name, computed as `kafkastorage_topic` does. Other " +
-					"attributes of the objects are ignored.",
+				MarkdownDescription: "The planned topics, keyed by name. They are counted like `kafkastorage_topic` " +
+					"resources, so pass the same local value to both. Additional attributes are ignored.",
 				Optional: true,
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
 					"partitions": schema.Int64Attribute{
-						MarkdownDescription: "Number of partitions. Default: what the topic has, or the cluster's " +
-							"default.",
+						MarkdownDescription: "Number of partitions. Default: the topic's current number, or the " +
+							"cluster default for a new topic.",
 						CustomType: tfvalue.WholeNumber{}, Optional: true,
 						Validators: []validator.Int64{int64validator.AtLeast(1)},
 					},
 					"replication_factor": schema.Int64Attribute{
-						MarkdownDescription: "Number of replicas. Default, or `-1`: what the topic has, or the " +
-							"cluster's default.",
+						MarkdownDescription: "Number of replicas of each partition. Default (also with `-1`): the " +
+							"topic's current number, or the cluster default for a new topic.",
 						CustomType: tfvalue.WholeNumber{}, Optional: true,
 						Validators: []validator.Int64{
 							int64validator.AtLeast(tfvalue.ClusterDefault), int64validator.NoneOf(0),
 						},
 					},
 					"config": schema.MapAttribute{
-						MarkdownDescription: "The topic's own settings, under Kafka's names.",
+						MarkdownDescription: "Topic-level overrides, keyed by Kafka setting name.",
 						Optional:            true, ElementType: types.StringType,
 					},
 					"throughput_bytes_per_second": schema.Int64Attribute{
@@ -112,29 +112,34 @@ func (d *reservedStorageDataSource) Schema(
 				}},
 			},
 			"released_topics": schema.SetAttribute{
-				MarkdownDescription: "Names of topics that will be deleted. They leave `final_bytes`, but not " +
-					"`peak_bytes`, because Terraform may delete them last.",
+				MarkdownDescription: "Names of topics that will be deleted. They are excluded from `final_bytes` but " +
+					"not from `peak_bytes`, because Terraform may delete them last.",
 				Optional: true, ElementType: types.StringType,
 			},
 			"enforce": schema.BoolAttribute{
-				MarkdownDescription: "Whether to fail when the planned topics grow and exceed the limit. Only the " +
-					"environment variable `KAFKASTORAGE_ENFORCEMENT` overrides it. Default: `false`.",
+				MarkdownDescription: "Whether to fail if the planned topics grow beyond a limit. The provider's " +
+					"`enforcement` argument does not apply here, but `KAFKASTORAGE_ENFORCEMENT` can relax the check. " +
+					"Default: `false`.",
 				Optional: true,
 			},
 			"include_topics": schema.BoolAttribute{
-				MarkdownDescription: "Whether `topics` lists every topic. Default: `false`, the planned topics and " +
-					"the ten largest.",
+				MarkdownDescription: "Whether `topics` lists every topic. Default: `false`, which lists the planned " +
+					"topics and the ten largest others.",
 				Optional: true,
 			},
-			"wait_for":   waitForAttribute(),
-			"live_bytes": number("What all topics reserve now, in bytes. Topics without a size limit are left out."),
-			"final_bytes": number("What all topics reserve once the planned topics are applied and the released ones " +
-				"are deleted."),
-			"peak_bytes": number("The most that all topics can reserve during the apply, in whatever " +
-				"order Terraform changes them."),
-			"limit_bytes":     schema.Int64Attribute{Computed: true, MarkdownDescription: limitDescription},
-			"capacity_bytes":  schema.Int64Attribute{Computed: true, MarkdownDescription: capacityDescription},
-			"available_bytes": number("`limit_bytes` − `peak_bytes`; may be negative. Null without a capacity."),
+			"wait_for": waitForAttribute(),
+			"live_bytes": number("Bytes that all topics currently reserve, excluding topics without a size " +
+				"limit. With `measured` accounting, the bytes that all topics store."),
+			"final_bytes": number("The total after the planned topics are applied and the released topics are " +
+				"deleted."),
+			"peak_bytes": number("The highest possible total during the apply, in whatever order Terraform " +
+				"makes the changes."),
+			"limit_bytes": integer("The storage limit in bytes. With `measured` accounting, it includes the " +
+				"allowance. Null without a storage limit."),
+			"capacity_bytes": integer("The configured capacity in bytes or, if there is none, the measured size of " +
+				"all disks. Null without a storage limit."),
+			"available_bytes": number("`limit_bytes` − `peak_bytes`, which can be negative. Null without a storage " +
+				"limit."),
 			"headroom_bytes": integer(
 				"How much known growth still fits after the planned topics, in total and on the " +
 					"disks. Use this to size new topics. Null without a storage limit.",
@@ -146,23 +151,24 @@ func (d *reservedStorageDataSource) Schema(
 			"peak_partitions": integer("`live_partitions` plus those of the plan. Compared with `max_partitions`."),
 			"peak_replicas_per_broker": integer("Replicas on the fullest broker if new ones are placed evenly. " +
 				"Compared with `max_replicas_per_broker`."),
-			"reserved_percent": number("`live_bytes` in percent of the capacity, cut to two decimals. Null without " +
-				"a capacity."),
+			"reserved_percent": number("`live_bytes` as a percentage of `capacity_bytes`, truncated to two decimals. " +
+				"Null without a storage limit."),
 			"limit_exceeded": schema.BoolAttribute{
 				Computed: true,
 				MarkdownDescription: "Whether `peak_bytes` is over `limit_bytes`, or the topics do not fit once " +
 					"`unreserved_bytes` and the individual disks are counted.",
 			},
-			"unbounded_topics":  names("Topics without a size limit, live or planned."),
-			"unreadable_topics": names("Topics whose settings cannot be read. The totals leave them out."),
-			"remote_bytes": number("What the remote tiers can hold after the apply. It does not count towards " +
-				"the limit."),
+			"unbounded_topics": names("Names of existing and planned topics that have no size limit."),
+			"unreadable_topics": names("Names of topics whose settings cannot be read. Their reservations are " +
+				"missing from the totals."),
+			"remote_bytes": number("Maximum size of the remote tier after the apply, excluding topics without a " +
+				"total size limit. It does not count towards the storage limit."),
 			"summary": text("The totals on one line, such as `238.8 GiB reserved, 244.9 GiB after this plan, limit " +
 				"255.0 GiB, 10.1 GiB left`."),
 			"report": text("The totals in Markdown for a pull request, with the limit and the topics that grow most."),
 			"topics": schema.MapNestedAttribute{
 				Computed:            true,
-				MarkdownDescription: "Topics by name: planned ones as planned, the others as they are.",
+				MarkdownDescription: "The topics as they will be after the apply, keyed by name.",
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
 					"partitions": schema.Int64Attribute{
 						Computed:            true,
@@ -178,8 +184,8 @@ func (d *reservedStorageDataSource) Schema(
 					},
 					"remote_reserved_bytes": schema.Int64Attribute{
 						Computed: true,
-						MarkdownDescription: "What its remote tier can hold; 0 without tiered storage, null when " +
-							"nothing limits it.",
+						MarkdownDescription: "Maximum size in the remote tier, in bytes. 0 without tiered storage; " +
+							"null without a total size limit.",
 					},
 				}},
 			},

@@ -18,11 +18,11 @@ import (
 // Schema describes the data source.
 func (d *topicDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "One topic: its settings and their sources, its replicas, what it holds and what it " +
-			"reserves. It is an error if the topic does not exist.",
+		MarkdownDescription: "Reads one topic: its settings and their sources, replica assignment, disk usage and " +
+			"reserved size. Fails if the topic does not exist.",
 		Attributes: withUsage(map[string]schema.Attribute{
 			"name": schema.StringAttribute{
-				MarkdownDescription: "The topic's name. Internal topics work too.",
+				MarkdownDescription: "The topic name. Internal topics are allowed.",
 				Required:            true,
 				Validators:          []validator.String{stringvalidator.LengthBetween(1, topicconfig.MaxName)},
 			},
@@ -37,8 +37,9 @@ func (d *topicDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, 
 				MarkdownDescription: configOfTopicDescription,
 			},
 			"settings": schema.MapNestedAttribute{
-				Computed:            true,
-				MarkdownDescription: "All settings in force, inherited ones included, under Kafka's names.",
+				Computed: true,
+				MarkdownDescription: "The effective configuration, including inherited values, keyed by Kafka " +
+					"setting name.",
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
 					"value": schema.StringAttribute{
 						Computed:            true,
@@ -46,8 +47,8 @@ func (d *topicDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, 
 					},
 					"source": schema.StringAttribute{
 						Computed: true,
-						MarkdownDescription: "Kafka's name for the source: `DYNAMIC_TOPIC_CONFIG` (the topic " +
-							"itself), `DYNAMIC_BROKER_CONFIG`, `DYNAMIC_DEFAULT_BROKER_CONFIG`, " +
+						MarkdownDescription: "The source of the value: `DYNAMIC_TOPIC_CONFIG` (a topic-level " +
+							"override), `DYNAMIC_BROKER_CONFIG`, `DYNAMIC_DEFAULT_BROKER_CONFIG`, " +
 							"`STATIC_BROKER_CONFIG` or `DEFAULT_CONFIG`.",
 					},
 					"read_only": schema.BoolAttribute{Computed: true, MarkdownDescription: "Whether the broker marks " +
@@ -58,55 +59,56 @@ func (d *topicDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, 
 			},
 			"replicas": schema.ListNestedAttribute{
 				Computed:            true,
-				MarkdownDescription: "Replicas by partition.",
+				MarkdownDescription: "The replica assignment of each partition.",
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
-					"partition": schema.Int64Attribute{Computed: true, MarkdownDescription: "The partition's id."},
+					"partition": schema.Int64Attribute{Computed: true, MarkdownDescription: "The partition ID."},
 					"brokers": schema.ListAttribute{
 						Computed:            true,
 						ElementType:         types.Int64Type,
-						MarkdownDescription: "Ids of the brokers that have a replica, the preferred leader first.",
+						MarkdownDescription: "Broker IDs of the replicas, starting with the preferred leader.",
 					},
 					"leader": schema.Int64Attribute{
 						Computed:            true,
-						MarkdownDescription: "Id of the leader. Null while there is none.",
+						MarkdownDescription: "Broker ID of the leader. Null if the partition has no leader.",
 					},
 					"in_sync": schema.ListAttribute{
 						Computed:            true,
 						ElementType:         types.Int64Type,
-						MarkdownDescription: "Ids of the brokers that are in sync.",
+						MarkdownDescription: "Broker IDs of the in-sync replicas.",
 					},
 				}},
 			},
 			"reserved_bytes": schema.Int64Attribute{Computed: true, MarkdownDescription: chargedDescription},
 			"reservation": schema.SingleNestedAttribute{
 				Computed: true,
-				MarkdownDescription: "How `reserved_bytes` is computed, as the function `reservation` returns it. " +
-					"Byte counts and segments are null without a size limit.",
+				MarkdownDescription: "The components of `reserved_bytes`, as returned by the `reservation` function. " +
+					"Sizes and `segments` are null if the topic has no size limit.",
 				Attributes: map[string]schema.Attribute{
 					"partitions": schema.Int64Attribute{
 						Computed:            true,
 						MarkdownDescription: partitionsDescription,
 					},
 					"copies": schema.Int64Attribute{
-						Computed:            true,
-						MarkdownDescription: "How many replicas count.",
+						Computed: true,
+						MarkdownDescription: "Number of replicas that are counted: the replication factor, or 1 on " +
+							"`event_streams`.",
 					},
 					"segments": schema.Int64Attribute{
 						Computed:            true,
-						MarkdownDescription: "How many segments a partition can have.",
+						MarkdownDescription: "Number of segments in a full partition, including the active one.",
 					},
 					"retention_bytes": schema.Int64Attribute{
 						Computed: true,
-						MarkdownDescription: "Bytes of one partition for data within its retention, on a tiered " +
-							"topic the local one; 1 GiB for a compacted topic.",
+						MarkdownDescription: "Bytes per partition for retained data. This is the local retention for " +
+							"a tiered topic, and 1 GiB for a compacted topic.",
 					},
 					"segment_bytes": schema.Int64Attribute{
 						Computed:            true,
-						MarkdownDescription: "Bytes of one partition for the segment that is being written.",
+						MarkdownDescription: "Bytes per partition for the active segment.",
 					},
 					"index_bytes": schema.Int64Attribute{
 						Computed:            true,
-						MarkdownDescription: "Bytes of one partition for indexes.",
+						MarkdownDescription: "Bytes per partition for index files.",
 					},
 					"per_partition_bytes": schema.Int64Attribute{
 						Computed:            true,
@@ -121,14 +123,13 @@ func (d *topicDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, 
 						MarkdownDescription: unboundedDescription,
 					},
 					"tiered": schema.BoolAttribute{
-						Computed: true,
-						MarkdownDescription: "Whether the topic has tiered storage, so that only its local tier " +
-							"counts.",
+						Computed:            true,
+						MarkdownDescription: "Whether tiered storage is enabled. If so, only the local tier counts.",
 					},
 					"remote_bytes": schema.Int64Attribute{
 						Computed: true,
-						MarkdownDescription: "Bytes that the remote tier can hold; 0 without tiered storage, null " +
-							"without a size limit.",
+						MarkdownDescription: "Maximum size in the remote tier, in bytes. 0 without tiered storage; " +
+							"null without a total size limit.",
 					},
 				},
 			},

@@ -54,8 +54,8 @@ type foundTopicModel struct {
 // Schema describes the data source.
 func (d *topicsDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "The topics of the cluster, all or some of them. To read one topic in detail, use " +
-			"`kafkastorage_topic`.",
+		MarkdownDescription: "Lists the cluster's topics, optionally filtered by name. To read one topic in detail, " +
+			"use `kafkastorage_topic`.",
 		Attributes: map[string]schema.Attribute{
 			"name_prefix": schema.StringAttribute{Optional: true, MarkdownDescription: namePrefixDescription},
 			"name_regex": schema.StringAttribute{
@@ -68,18 +68,18 @@ func (d *topicsDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 			"names": schema.ListAttribute{
 				Computed:            true,
 				ElementType:         types.StringType,
-				MarkdownDescription: "Names of the topics, in order.",
+				MarkdownDescription: "Sorted names of the matching topics.",
 			},
 			"unreadable_topics": schema.ListAttribute{
 				Computed:    true,
 				ElementType: types.StringType,
-				MarkdownDescription: "Names that match, but whose topics your credentials cannot read. They are not " +
-					"in `names`.",
+				MarkdownDescription: "Names of matching topics whose settings the provider cannot read. They are not " +
+					"included in `names`.",
 			},
 			"topics": schema.MapNestedAttribute{
 				Computed: true,
-				MarkdownDescription: "The topics by name, ready for the `for_each` of `kafkastorage_topic` and for " +
-					"`planned_topics`.",
+				MarkdownDescription: "The matching topics, keyed by name. You can use the map as the `for_each` of " +
+					"`kafkastorage_topic`, or as `planned_topics`.",
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
 					"partitions": schema.Int64Attribute{
 						Computed:            true,

@@ -7,29 +7,31 @@ package provider
 
 // Of a topic, on resources and data sources.
 const (
-	topicNameDescription  = "The topic's name."
+	topicNameDescription  = "The topic name."
 	partitionsDescription = "Number of partitions."
-	replicasDescription   = "Number of replicas of each partition; the smallest where they differ."
-	topicIDDescription    = "Kafka's id of the topic. A new topic of the same name gets another one. Empty if the " +
-		"cluster has no topic ids."
-	internalDescription = "Whether Kafka marks the topic as internal, or its name begins with `__`. Such topics " +
-		"do not count towards the storage limit."
-	chargedDescription   = "Bytes that the topic counts towards the storage limit. Null without a size limit."
+	replicasDescription   = "Number of replicas of each partition, or the lowest number if partitions differ."
+	topicIDDescription    = "The topic ID that Kafka assigned. It changes if the topic is recreated. Empty if the " +
+		"cluster does not support topic IDs."
+	internalDescription = "Whether Kafka marks the topic as internal, or its name starts with `__`. The storage " +
+		"limit counts such topics only as used disk space."
+	chargedDescription   = "The topic's reserved size in bytes. Null if it has no size limit."
 	unboundedDescription = "Whether the topic has no size limit."
 	// configOfTopicDescription is of the config that data sources show.
-	configOfTopicDescription = "The settings that the topic sets itself, under Kafka's names, as an import gets " +
-		"them: without sensitive and read-only ones, and without replication throttles. Null if there are none."
+	configOfTopicDescription = "The topic-level overrides that an import would produce. Sensitive settings, " +
+		"read-only settings and replication throttles are omitted. Null if there are none."
 )
 
 // Of what may be done to one, on both resources.
 const (
-	deleteRemoteDataDescription = "Whether tiered storage may be switched off, which deletes all data in the remote " +
-		"tier. Without it, such a plan fails."
-	deleteTimeoutDescription = " The value in the state counts, so apply it before the deletion. Default: `5m`."
+	deleteRemoteDataDescription = "Allows disabling tiered storage, which deletes all data in the remote tier. " +
+		"Otherwise such a plan fails."
+	deleteTimeoutDescription = " The value is read from the state, so apply it before you destroy the resource. " +
+		"Default: `5m`."
 )
 
 // Of the quota, on data sources.
 const (
-	capacityDescription = "Configured capacity in bytes. Null if none is set."
-	limitDescription    = "floor(capacity × limit_percent / 100); null without a capacity."
+	capacityDescription = "The configured storage capacity in bytes. Null if none is set."
+	limitDescription    = "The configured storage limit: `limit_percent` of `capacity_bytes`, rounded down. Null if " +
+		"no capacity is set."
 )

@@ -51,7 +51,7 @@ func (r *resourceBase) ListResourceConfigSchema(
 	resp *list.ListResourceSchemaResponse,
 ) {
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "The topics of the cluster, all or some of them.",
+		MarkdownDescription: "Lists the cluster's topics, optionally filtered by name.",
 		Attributes: map[string]schema.Attribute{
 			"name_prefix": schema.StringAttribute{Optional: true, MarkdownDescription: namePrefixDescription},
 			"name_regex": schema.StringAttribute{

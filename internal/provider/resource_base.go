@@ -48,7 +48,7 @@ func (r *resourceBase) IdentitySchema(
 ) {
 	resp.IdentitySchema = identityschema.Schema{Attributes: map[string]identityschema.Attribute{
 		"cluster_id": identityschema.StringAttribute{
-			Description:       "Kafka's id of the cluster. If set, an import from another cluster fails.",
+			Description:       "The cluster ID. If set, importing from a different cluster fails.",
 			OptionalForImport: true,
 		},
 		"name": identityschema.StringAttribute{Description: topicNameDescription, RequiredForImport: true},

@@ -40,67 +40,67 @@ type tieredStorageModel struct {
 
 // Schema describes the resource.
 func (r *tieredStorageResource) Schema(ctx context.Context, _ resource.SchemaRequest, resp *resource.SchemaResponse) {
-	const retention = " `-2` is the same as the topic's total retention, `-1` no limit. Default: the topic has no " +
-		"such setting of its own."
+	const retention = " `-2` means the topic's total retention, and `-1` means unlimited. Default: inherited from " +
+		"the cluster."
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "The tiered storage of a topic that somebody else manages. If you also manage the " +
-			"topic, put these settings into the `config` of `kafkastorage_topic`. It is then created tiered, and " +
-			"only its local tier counts.",
+		MarkdownDescription: "Manages the tiered storage settings of a topic that is managed elsewhere. If you also " +
+			"manage the topic, prefer the `config` of `kafkastorage_topic`: the topic is then tiered from the start, " +
+			"so only its local tier ever counts towards the storage limit.",
 		Attributes: map[string]schema.Attribute{
 			"id": schema.StringAttribute{MarkdownDescription: topicNameDescription, Computed: true},
 			"topic": schema.StringAttribute{
-				MarkdownDescription: "The topic's name. If the same configuration creates the topic, refer to it " +
+				MarkdownDescription: "The topic name. If the same configuration creates the topic, use a reference " +
 					"(`kafkastorage_topic.orders.name`), so that Terraform plans and applies the topic first.",
 				Required:      true,
 				PlanModifiers: []planmodifier.String{stringplanmodifier.RequiresReplace()},
 			},
 			"enabled": schema.BoolAttribute{
-				MarkdownDescription: "Whether closed segments are copied to the remote tier " +
-					"(`remote.storage.enable`). Disabling deletes what the remote tier holds, and needs " +
+				MarkdownDescription: "Whether rolled segments are copied to the remote tier " +
+					"(`remote.storage.enable`). Disabling this deletes the remote data and requires " +
 					"`delete_remote_data_on_disable`. Default: `true`.",
 				Optional: true,
 				Computed: true,
 				Default:  booldefault.StaticBool(true),
 			},
 			"local_retention_ms": schema.Int64Attribute{
-				MarkdownDescription: "How long copied segments stay on the brokers, in milliseconds " +
-					"(`local.retention.ms`)." + retention,
+				MarkdownDescription: "Time-based retention on the brokers, in milliseconds (`local.retention.ms`)." +
+					retention,
 				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Validators: []validator.Int64{int64validator.AtLeast(-2)},
 			},
 			"local_retention_bytes": schema.Int64Attribute{
-				MarkdownDescription: "How many bytes of a partition stay on the brokers once they are copied " +
+				MarkdownDescription: "Size-based retention on the brokers, in bytes per partition " +
 					"(`local.retention.bytes`)." + retention,
 				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Validators: []validator.Int64{int64validator.AtLeast(-2)},
 			},
 			"copy_disabled": schema.BoolAttribute{
-				MarkdownDescription: "Whether copying stops (`remote.log.copy.disable`, Kafka 3.9 and later). What " +
-					"the remote tier holds stays readable until it expires, and the brokers keep new data for the " +
-					"topic's total retention.",
+				MarkdownDescription: "Stops copying segments to the remote tier (`remote.log.copy.disable`, Kafka " +
+					"3.9 and later). Remote data stays readable until it expires, and the brokers keep new data for " +
+					"the topic's total retention.",
 				Optional: true,
 			},
 			"delete_remote_data_on_disable": schema.BoolAttribute{
-				MarkdownDescription: deleteRemoteDataDescription + " For a destroy the value in the state counts, so " +
-					"apply it first. Default: `false`.",
+				MarkdownDescription: deleteRemoteDataDescription +
+					" A destroy reads the value from the state, so apply it first. Default: `false`.",
 				Optional: true,
 			},
 			"reserved_bytes": schema.Int64Attribute{
-				MarkdownDescription: "Bytes that the topic counts towards the storage limit with these settings: " +
-					"those of its local tier. Null when nothing limits it by size.",
+				MarkdownDescription: "Reserved size of the topic's local tier with these settings, in bytes. Null if " +
+					"it has no size limit.",
 				Computed: true,
 			},
 			"remote_reserved_bytes": schema.Int64Attribute{
-				MarkdownDescription: "Bytes that the remote tier can hold. They do not count towards the storage " +
-					"limit. Null when nothing limits them.",
+				MarkdownDescription: "Maximum size in the remote tier, in bytes. It does not count towards the " +
+					"storage limit. Null without a total size limit.",
 				Computed: true,
 			},
 			"timeouts": timeouts.Attributes(ctx, timeouts.Opts{
-				Create: true, CreateDescription: "How long the first change may take. Default: `5m`.",
-				Update: true, UpdateDescription: "How long a later change may take. Default: `5m`.",
-				Delete: true, DeleteDescription: "How long disabling tiered storage may take." +
+				Create: true, CreateDescription: "Timeout for applying the initial settings. Default: `5m`.",
+				Update: true, UpdateDescription: "Timeout for updating the settings. Default: `5m`.",
+				Delete: true, DeleteDescription: "Timeout for disabling tiered storage." +
 					deleteTimeoutDescription,
 			}),
 		},

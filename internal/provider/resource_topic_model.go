@@ -50,28 +50,28 @@ type topicModel struct {
 // Schema describes the resource. Every attribute costs CPU time on every topic of every plan, so keep it small.
 func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, resp *resource.SchemaResponse) {
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "A Kafka topic. The plan shows what the topic reserves, and fails when the storage " +
-			"limit would be exceeded.",
+		MarkdownDescription: "Manages a Kafka topic. The plan shows the topic's reserved size, and fails if the " +
+			"change would exceed the storage limit.",
 		Attributes: map[string]schema.Attribute{
 			"id": schema.StringAttribute{MarkdownDescription: topicNameDescription, Computed: true},
 			"name": schema.StringAttribute{
-				MarkdownDescription: "The topic's name: 1 to 249 ASCII letters, digits, dots, underscores and " +
-					"dashes. A change replaces the topic.",
+				MarkdownDescription: "The topic name: 1 to 249 ASCII letters, digits, periods, underscores and " +
+					"hyphens. Changing it replaces the topic.",
 				Required:      true,
 				PlanModifiers: []planmodifier.String{stringplanmodifier.RequiresReplace()},
 			},
 			"partitions": schema.Int64Attribute{
-				MarkdownDescription: "Number of partitions. Kafka can add partitions but not remove them. Default: " +
-					"the cluster's `num.partitions` at creation, afterwards what the topic has.",
+				MarkdownDescription: "Number of partitions. It can be increased but not decreased. Default: the " +
+					"cluster's `num.partitions` for a new topic; an existing topic keeps its partitions.",
 				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Computed:   true,
 				Validators: []validator.Int64{int64validator.Between(1, 1<<31-1)},
 			},
 			"replication_factor": schema.Int64Attribute{
-				MarkdownDescription: "Number of replicas of each partition. A change moves replicas in place and " +
-					"waits as long as `timeouts.update`. Default, or `-1`: the cluster's " +
-					"`default.replication.factor` at creation, afterwards what the topic has.",
+				MarkdownDescription: "Number of replicas of each partition. Changing it starts a partition " +
+					"reassignment and waits for it, up to `timeouts.update`. Default (also with `-1`): the cluster's " +
+					"`default.replication.factor` for a new topic; an existing topic keeps its replicas.",
 				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Computed:   true,
@@ -81,26 +81,26 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 				},
 			},
 			"config": schema.MapAttribute{
-				MarkdownDescription: "The topic's own settings, under Kafka's names, such as `\"retention.bytes\"`. " +
-					"The map is authoritative: a setting that it does not list falls back to the cluster's default. " +
-					"Another spelling of the same value, such as `\"0.50\"` for `\"0.5\"`, is not a change.",
+				MarkdownDescription: "Topic-level overrides, keyed by Kafka setting name, such as " +
+					"`\"retention.bytes\"`. The map is authoritative: unlisted settings revert to the cluster " +
+					"default, except replication throttles and, unless `remote.storage.enable` is listed, tiered " +
+					"storage settings. Equivalent values, such as `\"0.50\"` and `\"0.5\"`, cause no diff.",
 				ElementType: types.StringType,
 				Optional:    true,
 			},
 			"topic_id": schema.StringAttribute{MarkdownDescription: topicIDDescription, Computed: true},
 			"reserved_bytes": schema.Int64Attribute{
-				MarkdownDescription: "Bytes that the topic counts towards the storage limit; known at plan. Null " +
-					"when nothing limits the topic by size.",
+				MarkdownDescription: "The topic's reserved size in bytes, known at plan time. Null if it has no size " +
+					"limit.",
 				Computed: true,
 			},
 			"reservation_summary": schema.StringAttribute{
-				MarkdownDescription: "How `reserved_bytes` is computed, with this topic's numbers, on one line.",
+				MarkdownDescription: "The calculation of `reserved_bytes` for this topic, on one line.",
 				Computed:            true,
 			},
 			"deletion_protection": schema.BoolAttribute{
-				MarkdownDescription: "Whether a plan that deletes or replaces the topic fails. The value in the " +
-					"state counts: to delete a protected topic, apply `false` first. Default: the provider's " +
-					"`deletion_protection`.",
+				MarkdownDescription: "Prevents deleting or replacing the topic. The value is read from the state, so " +
+					"apply `false` before you delete a protected topic. Default: the provider's `deletion_protection`.",
 				Optional: true,
 			},
 			"allow_data_loss": schema.MapAttribute{
@@ -113,22 +113,23 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 			},
 			"delete_remote_data_on_disable": schema.BoolAttribute{
 				MarkdownDescription: deleteRemoteDataDescription + " Use it with `\"remote.storage.enable\" = " +
-					"\"false\"` in `config`; deleting the topic does not need it. Default: `false`.",
+					"\"false\"` in `config`. It is not needed to delete the topic. Default: `false`.",
 				Optional: true,
 			},
 			"throughput_bytes_per_second": schema.Int64Attribute{
-				MarkdownDescription: "How much is written to the topic, over all partitions. With it, a plan knows " +
-					"how fast the topic fills the disks, and can warn when segments fill so slowly that data " +
-					"outlives its retention. Nothing is sent to Kafka.",
+				MarkdownDescription: "Expected write rate across all partitions. The plan uses it to project the " +
+					"topic's size for the storage limit, and to warn if segments roll so slowly that records outlive " +
+					"their retention. It is not sent to Kafka.",
 				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Validators: []validator.Int64{int64validator.AtLeast(1)},
 			},
 			"timeouts": timeouts.Attributes(ctx, timeouts.Opts{
-				Create: true, CreateDescription: "How long the creation may take. Default: `5m`.",
-				Update: true, UpdateDescription: "How long a change may take. Moving replicas copies their data; if " +
-					"the time runs out, the move continues, and the next apply waits for it. Default: `5m`.",
-				Delete: true, DeleteDescription: "How long the deletion may take." + deleteTimeoutDescription,
+				Create: true, CreateDescription: "Timeout for creating the topic. Default: `5m`.",
+				Update: true, UpdateDescription: "Timeout for updating the topic, including a reassignment, which " +
+					"copies data. After a timeout the reassignment continues, and the next apply waits for it. " +
+					"Default: `5m`.",
+				Delete: true, DeleteDescription: "Timeout for deleting the topic." + deleteTimeoutDescription,
 			}),
 		},
 	}

@@ -16,9 +16,9 @@ import (
 )
 
 const (
-	namePrefixDescription = "Only topics whose name begins with this."
-	nameRegexDescription  = "Only topics whose name matches this " +
-		"[RE2](https://github.com/google/re2/wiki/Syntax) regular expression, anywhere in the name."
+	namePrefixDescription = "Selects topics whose names start with this prefix."
+	nameRegexDescription  = "Selects topics whose names match this " +
+		"[RE2](https://github.com/google/re2/wiki/Syntax) regular expression. It is not anchored."
 	includeInternalDescription = "Whether to include internal topics: those that Kafka marks as internal, and names " +
 		"that begin with `__`. Default: `false`."
 )

@@ -70,24 +70,28 @@ func (s Settings) EnforcementWeakened() bool {
 }
 
 var storageQuotaArguments = []argument{
-	{"storage_quota.capacity_bytes", aSize, "", "Storage of the instance, or a team's share of it, in bytes. " +
-		"Required for `reserved` accounting."},
+	{
+		"storage_quota.capacity_bytes", aSize, "",
+		"Storage capacity of the cluster, or a team's share of it, in bytes. Required for `reserved` accounting.",
+	},
 	{
 		"storage_quota.limit_percent", aPercentage, "", "Percentage of the capacity that topics may use. " +
 			"Default: `90` on `event_streams`, otherwise `85`.",
 	},
 	{
-		"storage_quota.enforcement", aText, "", "What happens if a plan exceeds the limit: `error`, `warn` or `off`. " +
-			"Only here the environment variable overrides the configuration. Default: `error`.",
+		"storage_quota.enforcement", aText, "", "What happens if a plan exceeds a limit: `error`, `warn` or `off`. " +
+			"Unlike for other arguments, the environment variable takes precedence over the configuration. Default: " +
+			"`error`.",
 	},
 	{
-		"storage_quota.accounting", aText, "", "What is compared with the limit. `reserved`: what the settings of " +
-			"all topics let them hold. `measured`: what is on the brokers' disks, and the expected growth of the " +
-			"plan. Default: `reserved` with `capacity_bytes`, otherwise `measured`; always `measured` on `apsaramq`.",
+		"storage_quota.accounting", aText, "", "How storage is counted. `reserved` counts the reservation of each " +
+			"topic with a size limit, and the projected size of the others. `measured` counts the projected size of " +
+			"every topic: what it stores or is known to grow to. Default: `reserved` with `capacity_bytes`, " +
+			"otherwise `measured`; always `measured` on `apsaramq`.",
 	},
 	{
-		"storage_quota.topic_prefix", aText, "", "Only topics whose names begin with this count, as a budget for one " +
-			"team. Default: all topics.",
+		"storage_quota.topic_prefix", aText, "", "Counts only topics whose names start with this prefix, which turns " +
+			"the limit into a budget for one team. Default: all topics.",
 	},
 	{
 		"storage_quota.max_partitions", aSize, "", "Maximum number of partitions of all counted topics, without " +
