@@ -4,9 +4,11 @@
 package provider_test
 
 import (
+	"os"
 	"os/exec"
 	"path/filepath"
 	"testing"
+	"testing/fstest"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 )
@@ -40,48 +42,46 @@ func TestMove_GoesOn(t *testing.T) {
 	}
 }
 
-// The guide's command writes a block for each resource: moved with the keys of its modules, removed without. Keys may
-// have any character, and modules are often named after the one resource that they have.
+// The command writes each block into the module that declares the resource, where it covers all callers.
 func TestMove_CommandOfTheGuide(t *testing.T) {
 	t.Parallel()
-	const state = `{"resources": [
-		{"mode": "managed", "type": "kafka_topic", "name": "this",
-			"module": "module.kafka_topic[\"c.d]\\\"\"].module.x[0]"},
-		{"mode": "managed", "type": "kafka_acl", "name": "this",
-			"module": "module.kafka_topic[\"c.d]\\\"\"].module.x[0]"},
-		{"mode": "managed", "type": "kafka_acl", "name": "this", "module": "module.kafka_topic[\"e\"].module.x[0]"},
-		{"mode": "managed", "type": "kafka_quota", "name": "all"},
-		{"mode": "managed", "type": "random_pet", "name": "all"},
-		{"mode": "data", "type": "kafka_topic", "name": "all"}]}`
-	const want = `moved {
-  from = kafka_quota.all
-  to   = kafkastorage_client_quota.all
-}
-moved {
-  from = module.kafka_topic["c.d]\""].module.x[0].kafka_topic.this
-  to   = module.kafka_topic["c.d]\""].module.x[0].kafkastorage_topic.this
-}
-removed {
-  from = module.kafka_topic.module.x.kafka_acl.this
-  lifecycle {
-    destroy = false
-  }
-}
-`
-	script := "terraform() { cat <<'END'\n" + state + "\nEND\n}\n" + blocksOf(docs("guides/migrating.md"), "shell")[0]
-	shell := exec.CommandContext(t.Context(), "bash", "-c", script)
-	shell.Dir = t.TempDir()
+	dir := t.TempDir()
+	err := os.CopyFS(dir, fstest.MapFS{
+		"main.tf": {Data: []byte(`resource "kafka_quota" "all" {}
+resource "random_pet" "all" {}
+data "kafka_topic" "all" {}
+# resource "kafka_topic" "disabled" {}
+`)},
+		"my module/main.tf": {Data: []byte(`resource "kafka_topic" "this" {}
+resource "kafka_acl" "this" {}
+`)},
+		".terraform/modules/remote/main.tf": {Data: []byte(`resource "kafka_topic" "cached" {}`)},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	shell := exec.CommandContext(t.Context(), "sh", "-c", blocksOf(docs("guides/migrating.md"), "shell")[0])
+	shell.Dir = dir
 	if output, err := shell.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, output)
 	}
-	if got := readText(filepath.Join(shell.Dir, "move.tf")); got != want {
-		t.Error(got)
+
+	moved := func(from, to string) string { return "moved {\n  from = " + from + "\n  to   = " + to + "\n}\n" }
+	for module, want := range map[string]string{
+		".": moved("kafka_quota.all", "kafkastorage_client_quota.all"),
+		"my module": moved("kafka_topic.this", "kafkastorage_topic.this") +
+			moved("kafka_acl.this", "kafkastorage_access.this"),
+		".terraform/modules/remote": "",
+	} {
+		if got, _ := os.ReadFile(filepath.Join(dir, module, "migration.tf")); string(got) != want {
+			t.Errorf("%s:\ngot  %q\nwant %q", module, got, want)
+		}
 	}
 }
 
-// What the cluster does not tell of users and quotas is taken over: a password or its version, and which rates belong
-// to the resource. A resource that this provider has moved already moves on.
-func TestMove_KeepsWhatTheClusterDoesNotTell(t *testing.T) {
+// A move keeps what a refresh cannot recover: the password or its version, and which rates the resource owns.
+func TestMove_KeepsPasswordsAndRates(t *testing.T) {
 	t.Parallel()
 	server, schemas := schemas(t)
 	for _, test := range []struct{ from, to, state, want string }{
