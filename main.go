@@ -25,7 +25,7 @@ import (
 var version = "dev"
 
 func main() {
-	isDebug := flag.Bool("debug", false, "keep running and print how a debugger's Terraform attaches")
+	isDebug := flag.Bool("debug", false, "run the provider with support for debuggers such as Delve")
 	flag.Parse()
 	setLogLevel()
 	setMemoryUse()

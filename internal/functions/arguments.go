@@ -111,8 +111,7 @@ func settingsArgument(name string, value attr.Value) (topicconfig.Settings, erro
 	}
 	elements, ok := elementsOf(value)
 	if !ok {
-		return nil, fmt.Errorf("%s must be a map of settings under Kafka's names, such as { \"retention.bytes\" = "+
-			"1073741824 }", name)
+		return nil, fmt.Errorf("%s must be a map of Kafka settings, such as { \"retention.bytes\" = 1073741824 }", name)
 	}
 	for _, key := range slices.Sorted(maps.Keys(elements)) {
 		text, given, err := textOf(fmt.Sprintf("%s[%q]", name, key), elements[key])
@@ -169,7 +168,7 @@ func textOf(name string, value attr.Value) (text string, given bool, err error) 
 	case types.Number:
 		return decimalText(v), true, nil
 	}
-	return "", false, fmt.Errorf("%s must be a text, a number or a boolean", name)
+	return "", false, fmt.Errorf("%s must be a string, a number or a boolean", name)
 }
 
 // decimalText prints a number in plain decimal digits, never with an exponent.

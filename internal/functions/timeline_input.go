@@ -77,7 +77,7 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 	r := &timelineReader{attributes: attributes}
 	for _, name := range slices.Sorted(maps.Keys(attributes)) {
 		if !slices.Contains(TimelineInputs, name) {
-			r.fail(name, fmt.Errorf("there is no such input: use one of %s", strings.Join(TimelineInputs, ", ")))
+			r.fail(name, fmt.Errorf("unknown argument: use one of %s", strings.Join(TimelineInputs, ", ")))
 		}
 	}
 	platform := r.text("platform", assumed.Platform)
@@ -110,17 +110,17 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 		s.Version = version
 	}
 	if r.given("tiered_from") && (platform == apsaraMQ || !s.Rules.Tiered) {
-		r.fail("tiered_from", errors.New(`needs "remote.storage.enable" = true in config, or on topic`))
+		r.fail("tiered_from", errors.New(`requires "remote.storage.enable" = true, in config or on the topic`))
 	}
 	_, offset := start.Zone()
 	if platform == apsaraMQ {
 		used := r.whole("disk_used_percent", 0, 0)
 		s.ApsaraMQ = &retention.ApsaraMQ{DiskUsedPercent: used, UTCOffsetMs: int64(offset) * 1000}
 		if used >= 90 {
-			r.fail("disk_used_percent", errors.New("must be below 90: from there on ApsaraMQ refuses writes"))
+			r.fail("disk_used_percent", errors.New("must be below 90, because ApsaraMQ rejects writes at that level"))
 		}
 	} else if r.given("disk_used_percent") {
-		r.fail("disk_used_percent", fmt.Errorf("needs platform = %q", apsaraMQ))
+		r.fail("disk_used_percent", fmt.Errorf("requires platform = %q", apsaraMQ))
 	}
 	return Timeline{s, time.FixedZone("", offset)}, r.err
 }
@@ -165,7 +165,7 @@ func (r *timelineReader) moment(name string, fallback time.Time) time.Time {
 	}
 	moment, err := time.Parse(time.RFC3339, text)
 	if err != nil {
-		r.fail(name, fmt.Errorf("%q is not a moment: write it as 2026-01-31T06:00:00Z", text))
+		r.fail(name, fmt.Errorf("%q is not an RFC 3339 timestamp, such as 2026-01-31T06:00:00Z", text))
 	}
 	return moment
 }

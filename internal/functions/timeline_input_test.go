@@ -35,12 +35,12 @@ func TestReadTimeline_Refuses(t *testing.T) {
 		{"config", "retention.ms", inputs{"config": config("retention.ms", "soon")}},
 		{"platform", "use one of kafka", inputs{"platform": text("redpanda")}},
 		{"version", "such as 4.1", inputs{"version": text("four")}},
-		{"start", "write it as 2026-01-31T06:00:00Z", inputs{"start": text("tomorrow")}},
+		{"start", "such as 2026-01-31T06:00:00Z", inputs{"start": text("tomorrow")}},
 		{"stop", "after start", inputs{"stop": text("1970-01-01T00:00:00Z")}},
 		{"tiered_from", "remote.storage.enable", inputs{"tiered_from": text("1970-01-02T00:00:00Z")}},
-		{"disk_used_percent", "needs platform", inputs{"disk_used_percent": whole(80)}},
+		{"disk_used_percent", "requires platform", inputs{"disk_used_percent": whole(80)}},
 		{"disk_used_percent", "below 90", inputs{"disk_used_percent": whole(90), "platform": text(apsaraMQ)}},
-		{"horizon", "there is no such input", inputs{"horizon": text("30d")}},
+		{"horizon", "unknown argument", inputs{"horizon": text("30d")}},
 	} {
 		all := inputs{"throughput_bytes_per_second": whole(1000)}
 		maps.Copy(all, tt.inputs)

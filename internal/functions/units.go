@@ -161,7 +161,7 @@ func (segmentCountFunction) Run(ctx context.Context, req function.RunRequest, re
 	switch {
 	case retention < 0:
 		resp.Error = function.NewArgumentFuncError(0, fmt.Sprintf("retention_bytes must be at least 0, got %d: "+
-			"without a limit, there is no number of segments either", retention))
+			"without a size limit, the number of segments is unbounded", retention))
 	case segment < 1:
 		resp.Error = function.NewArgumentFuncError(1, fmt.Sprintf("segment_bytes must be at least 1, got %d", segment))
 	default:

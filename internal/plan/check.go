@@ -44,8 +44,9 @@ func (c *Cluster) Check(change Change) []problem.Problem {
 	problems = append(problems, explainUnlisted(found, change, c.Result(change))...)
 
 	if change.leavesTiered() {
-		problems = append(problems, problem.Warnf("config", "Tiered settings are no longer managed here",
-			"%q keeps its tiered settings as they are, because remote.storage.enable was removed from config.\n"+
+		problems = append(problems, problem.Warnf("config", "Tiered storage settings are no longer managed",
+			"Topic %q keeps its current tiered storage settings, because removing remote.storage.enable from config "+
+				"only stops managing them.\n"+
 				"To disable tiered storage, set \"remote.storage.enable\" = \"false\" and "+
 				"delete_remote_data_on_disable = true.", change.After.Name))
 	}
@@ -86,23 +87,25 @@ func (c *Cluster) checkCounts(change Change) []problem.Problem {
 	brokers := int64(len(c.BrokerIDs))
 	// Kafka judges new topics itself: it also places replicas on brokers that are restarting, which are not listed.
 	if change.Before != nil && change.changesReplicas() && brokers > 0 && replicas > brokers {
-		problems = append(problems, problem.Errorf("replication_factor", "More replicas than brokers",
-			"%q: set replication_factor to at most %d, or wait until more brokers are up. Each holds at most one "+
-				"replica of a partition.", name, brokers))
+		problems = append(problems, problem.Errorf("replication_factor",
+			"Replication factor exceeds the number of brokers",
+			"Topic %q needs a different broker for each replica of a partition. Set replication_factor to at most "+
+				"%d, or wait until more brokers are online.", name, brokers))
 	}
 	if change.Before == nil || change.After.Unknown["partitions"] || !change.changesPartitions() {
 		return problems
 	}
 	has := change.Before.Partitions
 	if partitions < has {
-		return append(problems, problem.Errorf("partitions", "Partitions cannot be removed",
-			"%q has %s, and Kafka cannot remove any. Set partitions to %d or more.\n"+
-				"To start over with fewer, and lose all records (-replace stops at this error):\n"+
-				"  terraform taint ADDRESS", name, units.Count(has, "partition"), has))
+		return append(problems, problem.Errorf("partitions", "Partition count cannot be decreased",
+			"Topic %q has %s, and Kafka cannot remove partitions. Set partitions to %d or more.\n"+
+				"To recreate the topic with fewer partitions and lose all its records, taint it (-replace fails with "+
+				"this error):\n  terraform taint ADDRESS", name, units.Count(has, "partition"), has))
 	}
-	return append(problems, problem.Warnf("partitions", "Records of one key may move to another partition",
-		"%q: partitions %d -> %d. Producers usually choose a partition by key and number of partitions, so new "+
-			"records of a key may no longer follow its older ones.", name, has, partitions))
+	return append(problems, problem.Warnf("partitions", "Adding partitions can break ordering by key",
+		"Topic %q grows from %d to %d partitions. Producers usually derive the partition from the key and the "+
+			"partition count, so new records can go to a different partition than older records with the same key.",
+		name, has, partitions))
 }
 
 // checkInSync warns of more replicas in sync than there are. Kafka asks for those that there are since 3.7
@@ -118,9 +121,10 @@ func (c *Cluster) checkInSync(change Change) []problem.Problem {
 	if err != nil || replicas == 0 || least <= replicas || !own && c.Tiering.Version.AtLeast(3, 7) {
 		return nil
 	}
-	return []problem.Problem{problem.Warnf(key, "More replicas in sync than there are",
-		"%q: set %s to at most %d, the number of replicas. Otherwise Kafka before 3.7 refuses all writes with "+
-			"acks=all, and later versions require only %[3]d.", change.After.Name, key, replicas)}
+	return []problem.Problem{problem.Warnf(key, "min.insync.replicas exceeds the replication factor",
+		"Topic %q requires more in-sync replicas than it has replicas. Set %s to at most %d. Otherwise Kafka before "+
+			"3.7 rejects all writes with acks=all, and later versions require only %[3]d.",
+		change.After.Name, key, replicas)}
 }
 
 // service is what a managed service allows its topics; nil where that is all that Kafka allows.
@@ -154,22 +158,22 @@ func (c *Cluster) checkService(change Change) []problem.Problem {
 	name := change.After.Name
 	if change.Before == nil && len(name) > rules.MaxName {
 		problems = append(problems, problem.Warnf("name", "Topic name is too long for this platform",
-			"%q has %d characters, and %s allows at most %d.", name, len(name), service, rules.MaxName))
+			"Topic name %q has %d characters, but %s allows at most %d.", name, len(name), service, rules.MaxName))
 	}
 	factor, fixed := change.After.ReplicationFactor, rules.ReplicationFactor
 	if change.changesReplicas() && factor > 0 && fixed > 0 && factor != fixed {
 		problems = append(problems, problem.Warnf("replication_factor", "Replication factor is fixed on this platform",
-			"%q: set replication_factor to %d, or leave it out. On %s every topic has %[2]d replicas.",
+			"Topic %q must have %d replicas, like every topic on %s. Set replication_factor to %[2]d, or omit it.",
 			name, fixed, service))
 	}
 	for _, key := range change.Settings.Set.Keys() {
 		if !rules.Allows(key) {
 			problems = append(problems, problem.Warnf(key, "Topic setting is not allowed on this platform",
-				"%q: remove %q. By its documentation, %s lets topics set only %s.",
+				"Topic %q sets %q, but the documentation of %s only allows %s. Remove the setting.",
 				name, key, service, strings.Join(rules.Keys(), ", ")))
 		} else if invalid := rules.Check(key, change.Settings.Set[key]); invalid != nil {
 			problems = append(problems, problem.Warnf(key, "Topic setting is out of range on this platform",
-				"%q: by the documentation of %s, %v.", name, service, invalid))
+				"Topic %q has a value outside the range that %s documents: %v.", name, service, invalid))
 		}
 	}
 	return problems
@@ -179,8 +183,8 @@ func (c *Cluster) checkService(change Change) []problem.Problem {
 var dropped = map[string]string{
 	"message.timestamp.difference.max.ms": "Set message.timestamp.before.max.ms and message.timestamp.after.max.ms " +
 		"instead.",
-	"message.format.version":        "Nothing replaces it: there is one message format.",
-	"message.downconversion.enable": "Nothing replaces it: messages are no longer converted for old clients.",
+	"message.format.version":        "Remove the setting: there is now only one message format.",
+	"message.downconversion.enable": "Remove the setting: brokers no longer convert messages for old clients.",
 }
 
 // checkDeclared refuses settings that the cluster does not have, with the name that was probably meant.
@@ -200,13 +204,14 @@ func (c *Cluster) checkDeclared(change Change) []problem.Problem {
 
 		name, value := change.After.Name, change.Settings.Set[key]
 		_, known := topicconfig.SpecOf(key)
-		text := fmt.Sprintf("Kafka has no topic setting %q.%s", key, c.meant(key, value))
+		reason := "is not a Kafka topic setting." + c.meant(key, value)
 		if instead := dropped[key]; instead != "" {
-			text = fmt.Sprintf("remove %q, which Kafka 4.0 removed. %s", key, instead)
+			reason = "was removed in Kafka 4.0. " + instead
 		} else if known {
-			text = fmt.Sprintf("remove %q. Some versions of Kafka have it, but not the version of this cluster.", key)
+			reason = "this cluster's Kafka version does not support. Remove the setting."
 		}
-		problems = append(problems, problem.Errorf(key, "Topic setting does not exist", "%q: %s", name, text))
+		problems = append(problems, problem.Errorf(key, "Unknown topic setting",
+			"Topic %q sets %q, which %s", name, key, reason))
 	}
 	return problems
 }
@@ -214,7 +219,7 @@ func (c *Cluster) checkDeclared(change Change) []problem.Problem {
 // meant suggests a setting in place of one that does not exist.
 func (c *Cluster) meant(key, value string) string {
 	if right, translated, ok := topicconfig.TopicKey(key, value); ok {
-		return fmt.Sprintf(" That is the brokers' name for it. On a topic, write:\n  %q = %q", right, translated)
+		return fmt.Sprintf(" It is a broker setting. The topic-level equivalent is:\n  %q = %q", right, translated)
 	}
 	if nearest := topicconfig.Nearest(key, slices.Sorted(maps.Keys(c.Declared))); nearest != "" {
 		return fmt.Sprintf(" Did you mean %q?", nearest)

@@ -16,7 +16,7 @@ func (c *Cluster) checkName(change Change) []problem.Problem {
 		return nil
 	}
 	return []problem.Problem{problem.Errorf("name", titleInternal,
-		"%q is created by the brokers themselves. To manage its settings, import it:\n"+
+		"Topic %q is created by the brokers themselves. To manage its settings, import it:\n"+
 			"  terraform import ADDRESS '%s'", name, name)}
 }
 
@@ -26,8 +26,8 @@ func (c *Cluster) CheckDelete(name string) []problem.Problem {
 		return nil
 	}
 	return []problem.Problem{problem.Errorf("", titleInternal,
-		"%q holds data that the cluster needs, such as offsets or transactions. To stop managing it and keep it:\n"+
-			"  terraform state rm ADDRESS", name)}
+		"Topic %q stores data that the cluster needs, such as offsets or transactions. To stop managing it without "+
+			"deleting it, run:\n  terraform state rm ADDRESS", name)}
 }
 
 const titleInternal = "Topic is internal to Kafka"

@@ -211,7 +211,7 @@ func TestCheck_OnlyDeleteSwitchesTiersOffForEver(t *testing.T) {
 		c.Platform = reservation.MSK
 		before := asked("t", 3, 2, nil)
 		after := asked("t", 3, 2, topicconfig.Settings{"remote.storage.enable": "true"})
-		stays := func(p problem.Problem) bool { return p.Title == "Tiered storage stays off on Amazon MSK" }
+		stays := func(p problem.Problem) bool { return p.Title == "Tiered storage cannot be re-enabled on Amazon MSK" }
 		if problems := c.Check(c.Diff(&before, after)); slices.ContainsFunc(problems, stays) != warns {
 			t.Errorf("%s: %+v", policy, problems)
 		}

@@ -64,8 +64,8 @@ func (c *Cluster) States(name string, topic *Change, tiers *Tiers) (withTopic, w
 // first, else over the live one.
 func (c *Cluster) CheckTiers(name string, live State, topic *Change, tiers Tiers) []problem.Problem {
 	if !c.Platform.Tiers() {
-		return []problem.Problem{problem.Errorf("topic", "Platform has no tiered storage settings",
-			"%q: remove this resource. On the platform %q topics cannot set up tiered storage.", name, c.Platform)}
+		return []problem.Problem{problem.Errorf("topic", "Platform does not support tiered storage settings",
+			"Topic %q cannot have tiered storage settings on platform %q. Remove this resource.", name, c.Platform)}
 	}
 	before, now, unknown := live, live, maps.Clone(tiers.Unknown)
 	if topic != nil {

@@ -52,6 +52,7 @@ func (s *session) openForReading(ctx context.Context) (*cluster, diag.Diagnostic
 // clusterUnknown is a reading of a cluster whose address is not known yet.
 func clusterUnknown() diag.Diagnostic {
 	return diag.NewErrorDiagnostic("Kafka cluster is not known yet",
-		"The provider block depends on values that are known only after apply. In a data source, set wait_for to one "+
-			"of them; otherwise apply what supplies them first, for example with -target.")
+		"The provider configuration depends on values that are unknown until apply. In a data source, set wait_for "+
+			"to one of those values. Otherwise, first apply the resources that they come from, for example with "+
+			"-target.")
 }

@@ -62,8 +62,8 @@ func TestUsage_OfTheClusterAndOfATopic(t *testing.T) {
 		"topics": `[["customers",1200000000,null,null,null,3221225472],` +
 			`["orders",1069200000,0,1000,1684800000,6568280064]]`,
 		"orders": `[1069200000,0,1000,1684800000]`,
-		"why": `"Kept for 3 d, but up to 10 d, because a segment stays open for 7 d; ` +
-			`segment.ms = 86400000 makes it 4 d."`,
+		"why": `"Kept for 3 d, but up to 10 d, because a segment stays active for 7 d; ` +
+			`segment.ms = 86400000 reduces that to 4 d."`,
 	}, got); diff != "" {
 		t.Error(diff)
 	}

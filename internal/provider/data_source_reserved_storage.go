@@ -129,11 +129,11 @@ func (m *reservedStorageModel) changes(c *cluster) ([]plan.Change, diag.Diagnost
 	for _, name := range slices.Sorted(maps.Keys(m.PlannedTopics)) {
 		change, err := m.PlannedTopics[name].change(c, name)
 		if err == nil && slices.Contains(m.ReleasedTopics, name) {
-			err = errors.New("it is in released_topics too")
+			err = errors.New("it is also listed in released_topics")
 		}
 		if err != nil {
 			diags.AddAttributeError(path.Root("planned_topics").AtMapKey(name), "Invalid planned topic",
-				fmt.Sprintf("%q: %v.", name, err))
+				fmt.Sprintf("Topic %q cannot be planned: %v.", name, err))
 			continue
 		}
 		changes = append(changes, change)

@@ -199,8 +199,8 @@ func (d *retentionTimelineDataSource) assume(
 			assumed.BytesPerSecond = d.session.usage(ctx, c, name).BytesPerSecond
 		}
 	} else if tfvalue.IsNull(inputs["config"]) {
-		return assumed, diag.Diagnostics{diag.NewAttributeErrorDiagnostic(path.Root("topic"), "Topic was not found",
-			fmt.Sprintf("The cluster has no topic %q. For a new topic, pass its planned settings in config.", name))}
+		return assumed, diag.Diagnostics{diag.NewAttributeErrorDiagnostic(path.Root("topic"), "Topic not found",
+			fmt.Sprintf("Topic %q does not exist. For a new topic, pass its planned settings in config.", name))}
 	}
 	if capabilities, err := d.session.client.Capabilities(ctx); err == nil {
 		assumed.Version = capabilities.Version

@@ -70,6 +70,6 @@ data "kafkastorage_retention_timeline" "topic" {
 }
 `)
 	refused := w.Plan(tftest.Failure)
-	refused.Contains(t, "disk_used_percent           = 80", "disk_used_percent: needs platform")
-	refused.Contains(t, "Topic was not found", "pass its planned settings in config")
+	refused.Contains(t, "disk_used_percent           = 80", "disk_used_percent: requires platform")
+	refused.Contains(t, "Topic not found", "pass its planned settings in config")
 }

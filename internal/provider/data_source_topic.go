@@ -76,8 +76,8 @@ func (d *topicDataSource) Read(ctx context.Context, req datasource.ReadRequest, 
 	topic, found, diags := d.session.findNow(ctx, c, model.Name.ValueString())
 	resp.Diagnostics.Append(diags...)
 	if !found && !diags.HasError() {
-		resp.Diagnostics.AddAttributeError(path.Root("name"), "Topic was not found", fmt.Sprintf(
-			"The cluster has no topic %s. If the same apply creates it, set wait_for to its topic_id.", model.Name))
+		resp.Diagnostics.AddAttributeError(path.Root("name"), "Topic not found", fmt.Sprintf(
+			"Topic %s does not exist. If it is created in the same apply, set wait_for to its topic_id.", model.Name))
 	}
 	if resp.Diagnostics.HasError() {
 		return

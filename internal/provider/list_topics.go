@@ -16,6 +16,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
 var (
@@ -141,8 +142,8 @@ func (s *session) selectTopics(ctx context.Context, req list.ListRequest) (*clus
 		return nil, nil, diags
 	}
 	if hidden := filter.choose(c, c.snapshot.UnreadableNames()); len(hidden) > 0 {
-		diags.AddWarning("Some topics cannot be read", fmt.Sprintf("%d topics are not listed, such as %q. %s",
-			len(hidden), hidden[0], s.settings.Login().Grant("*", "DescribeConfigs")))
+		diags.AddWarning("Some topics cannot be read", fmt.Sprintf("The results omit %s, including %q. %s",
+			units.Count(int64(len(hidden)), "topic"), hidden[0], s.settings.Login().Grant("*", "DescribeConfigs")))
 	}
 	return c, filter.choose(c, c.snapshot.TopicNames()), diags
 }

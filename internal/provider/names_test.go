@@ -281,7 +281,7 @@ resource "terraform_data" "after" {
 }
 `)
 	w.Apply(tftest.Failure, "-replace="+topicT).
-		Contains(t, "remove create_before_destroy, here or in a resource that refers to it")
+		Contains(t, "remove create_before_destroy here and from the resources that depend on it")
 	w.Plan(tftest.NoChanges)
 }
 

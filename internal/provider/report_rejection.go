@@ -29,45 +29,49 @@ func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Cha
 	switch {
 	case errors.As(err, &created):
 		found.Title = "Topic was created but cannot be read yet"
-		found.Detail = strings.TrimSpace(fmt.Sprintf("%q exists and is in the state. Plan again to "+
-			"refresh it.\n%s", topic, r.session.settings.MissingPermission(err)))
+		found.Detail = strings.TrimSpace(fmt.Sprintf("Topic %q exists and is in the state. Plan again to refresh "+
+			"it.\n%s", topic, r.session.settings.MissingPermission(err)))
 	case errors.As(err, &moving):
 		found.At, found.Title = "replication_factor", "Topic is already being reassigned"
 		found.Detail += "\nWait for that reassignment to finish, then apply again."
 	case errors.As(err, &unfinished):
-		found.At, found.Title = "replication_factor", "Replicas are still being moved"
+		found.At, found.Title = "replication_factor", "Partition reassignment is still in progress"
 		found.Detail += "\nThe reassignment continues. Apply again to wait for it, and raise timeouts.update " +
 			"for large topics.\nIf it makes no progress, check the broker logs. One cause is a segment.bytes below " +
 			"the largest message."
 	case errors.Is(err, kafka.ErrDeletionPending):
 		found = problem.Errorf("name", "Topic is still being deleted",
-			"%q cannot be created until Kafka has deleted the previous topic of that name. With ZooKeeper, a "+
+			"Topic %q cannot be created until Kafka has deleted the previous topic of that name. With ZooKeeper, a "+
 				"deletion stays pending while a broker that has one of the replicas is down.\n"+
 				"Start all brokers and apply again, or raise timeouts.create to wait longer.", topic)
 	case kafka.IsTopicExists(err):
-		found = topicExists(topic, "  this apply replaces it: remove create_before_destroy, here or in a resource "+
-			"that refers to it.\n")
+		found = topicExists(topic, "If this apply replaces it, remove create_before_destroy here and from the "+
+			"resources that depend on it.\n")
 	case errors.As(err, &lost):
 		found.At, found.Title = lost.Key, "Cluster did not store the requested value"
 		found.Detail = fmt.Sprintf("%v.\nThe service ignores or overrides this setting. Remove it, or use the "+
 			"cluster's value.", lost)
 	case kafka.IsThrottled(err):
 		found.Title = "Controller mutation quota exceeded"
-		found.Detail = fmt.Sprintf("%q was not sent in time, because controller_mutation_rate limits how fast "+
-			"topics may change. Apply again to continue.\nTo wait longer, raise timeouts or lower -parallelism.", topic)
+		found.Detail = fmt.Sprintf("The request for topic %q timed out, because controller_mutation_rate limits how "+
+			"fast topics may change. Apply again to continue.\nTo wait longer, raise timeouts or lower -parallelism.",
+			topic)
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &silent), kafka.IsUndecided(err):
 		found.Title = "Kafka did not " + verb + " the topic in time"
-		found.Detail = fmt.Sprintf("%q: %s\nThe request may still complete. Plan again to see the current state.",
+		found.Detail = fmt.Sprintf("The request for topic %q has no result yet: %s\n"+
+			"It may still complete. Plan again to see the current state.",
 			topic, sentence(err))
 	case !errors.As(err, &response): // not a broker response, so the default text applies
 	case kafka.IsAuthorization(err):
 		found.Title = "Not authorized to " + verb + " the topic"
-		found.Detail = fmt.Sprintf("%q: %s\n%s", topic, quote(response), r.session.settings.MissingPermission(err))
+		found.Detail = fmt.Sprintf("Kafka denied the request for topic %q: %s\n%s",
+			topic, quote(response), r.session.settings.MissingPermission(err))
 	case kafka.IsPolicyViolation(err):
 		found.At, found.Title = attributeOf(response, sent), "Topic violates a cluster policy"
-		found.Detail = fmt.Sprintf("%q: %s", topic, quote(response))
+		found.Detail = fmt.Sprintf("Topic %q violates a broker policy: %s", topic, quote(response))
 	default:
-		found.At, found.Detail = attributeOf(response, sent), fmt.Sprintf("%q: %s", topic, quote(response))
+		found.At, found.Detail = attributeOf(response, sent),
+			fmt.Sprintf("The request for topic %q failed: %s", topic, quote(response))
 		if response.Code == "INVALID_REPLICA_ASSIGNMENT" { // KIP-1066, from Kafka 4.3 on
 			found.Detail += "\nA broker may be cordoned. Apply again when it accepts new replicas."
 		}

@@ -92,16 +92,16 @@ func (r *resourceBase) importState(
 	}
 	name := named.Name.ValueString()
 	if id := named.ClusterID.ValueString(); id != "" && id != c.snapshot.ClusterID {
-		resp.Diagnostics.AddError("Topic to import is in another cluster", fmt.Sprintf(
-			"%q: the identity has cluster_id = %q, and the provider is connected to %q. Correct one of them, or leave "+
-				"cluster_id out.", name, id, c.snapshot.ClusterID))
+		resp.Diagnostics.AddError("Cannot import a topic from a different cluster", fmt.Sprintf(
+			"The identity of topic %q has cluster_id = %q, but the provider is connected to cluster %q. Correct "+
+				"cluster_id or bootstrap_servers, or omit cluster_id.", name, id, c.snapshot.ClusterID))
 		return
 	}
 	_, found, diags := r.session.find(ctx, c, name)
 	resp.Diagnostics.Append(diags...)
 	if !found && !diags.HasError() {
-		resp.Diagnostics.AddError("Topic to import was not found", fmt.Sprintf(
-			"The cluster has no topic %q. The import id is the topic's name, as kafka-topics.sh --list prints it.",
+		resp.Diagnostics.AddError("Cannot import a nonexistent topic", fmt.Sprintf(
+			"Topic %q does not exist. The import ID is the topic name, as printed by kafka-topics.sh --list.",
 			name,
 		))
 	}
@@ -135,7 +135,7 @@ func called(name types.String) string {
 	if name.IsUnknown() {
 		return "The topic"
 	}
-	return name.String()
+	return "Topic " + name.String()
 }
 
 // validateName refuses what cannot be a topic's name.
@@ -144,7 +144,8 @@ func validateName(at path.Path, name types.String) diag.Diagnostics {
 		return nil
 	}
 	if err := topicconfig.CheckName(name.ValueString()); err != nil {
-		return diag.Diagnostics{diag.NewAttributeErrorDiagnostic(at, "Invalid topic name", err.Error()+".")}
+		return diag.Diagnostics{diag.NewAttributeErrorDiagnostic(at, "Invalid topic name",
+			"Kafka would reject this name: "+sentence(err))}
 	}
 	return nil
 }

@@ -135,7 +135,9 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 	}
 	topic, err := s.client.Reread(ctx, name)
 	if kafka.IsUnknownTopic(err) {
-		missing := problem.Errorf("topic", "Topic does not exist", "%q: plan again. "+referToTopic, name)
+		missing := problem.Errorf("topic", "Topic does not exist",
+			"Topic %q must exist before its tiered storage can be configured. Create it and plan again.\n"+
+				referToTopic, name)
 		return s.reporter.report([]problem.Problem{missing}, tieredAttribute)
 	} else if err != nil {
 		return s.reporter.report(

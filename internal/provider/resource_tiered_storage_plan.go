@@ -142,7 +142,7 @@ func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Chang
 	live, exists := c.Topics[name]
 	if !exists && topic == nil {
 		p.report([]problem.Problem{problem.Warnf("topic", "Topic does not exist yet",
-			"The tiered storage settings of %q are checked during apply. "+referToTopic, name)})
+			"The tiered storage settings of topic %q are checked during apply. "+referToTopic, name)})
 		return
 	}
 	if !p.report(c.CheckTiers(name, live, topic, tiers)) || len(tiers.Unknown) > 0 {
@@ -153,7 +153,8 @@ func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Chang
 	if exists && !creates(topic) {
 		reserved, err := c.Reserve(after)
 		if err != nil {
-			p.resp.Diagnostics.AddError("Reservation cannot be computed", fmt.Sprintf("%q: %v.", name, err))
+			p.resp.Diagnostics.AddError("Reservation cannot be computed",
+				fmt.Sprintf("Topic %q is invalid: %v.", name, err))
 			return
 		}
 		p.config.setReservation(reserved)

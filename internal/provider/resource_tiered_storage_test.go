@@ -196,7 +196,7 @@ func TestTieredStorage_RulesOfPlatformsAndVersions(t *testing.T) {
 
 	fake, w := start("msk", "")
 	w.Write(tiered(`"t"`, "local_retention_ms = 604800000"))
-	w.Plan(tftest.Changes).Contains(t, "Warning: Local retention must be shorter than the total")
+	w.Plan(tftest.Changes).Contains(t, "Warning: Local retention must be less than the total retention")
 	w.Converge(tiered(`"t"`, "local_retention_ms = 604799999"))
 	w.ExpectError(tiered(`"t"`, "enabled = false"), titleConsent)
 	w.Write(tiered(`"t"`, "enabled = false"+consents))

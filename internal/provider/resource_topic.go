@@ -57,7 +57,7 @@ func (r *topicResource) ValidateConfig(
 		resp.Diagnostics.AddAttributeError(
 			topicAttribute(invalid.Key),
 			"Invalid topic setting",
-			fmt.Sprintf("%s: %v.", called(config.Name), invalid),
+			fmt.Sprintf("%s has an invalid value: %v.", called(config.Name), invalid),
 		)
 	}
 }

@@ -42,13 +42,13 @@ func (g *topicGuard) checkNames(n *nameUse, what, before, after string) []proble
 }
 
 const howToMove = "\n  moved {\n    from = OLD_ADDRESS\n    to   = NEW_ADDRESS\n  }\n" +
-	"If elements of a list moved up, or two resources changed places, use terraform state mv.\n" +
+	"If count indexes shifted, or two resources swapped names, use terraform state mv.\n" +
 	"To destroy everything: terraform destroy -refresh=false"
 
 // usedTwice is a name that would have two resources.
 func (g *topicGuard) usedTwice(what, name string) []problem.Problem {
-	found := problem.Errorf("name", "Topic is planned at two addresses",
-		"One resource could delete the %s %q, which another one keeps.\n"+
+	found := problem.Errorf("name", "Topic is managed by two resources",
+		"One resource could delete the %s %q while another one manages it.\n"+
 			"If its block, module or key was renamed, add a moved block and plan again.", what, name)
 	if g.session.reporter.isFirst(found.Title) {
 		found.Detail += howToMove
@@ -68,8 +68,8 @@ func (g *topicGuard) checkNew(ctx context.Context, before, after string) []probl
 
 	// Terraform passes no private state when it deletes a tainted resource, so Delete cannot compare cluster IDs.
 	if _, foreign := g.foreign.Load(after); foreign {
-		return []problem.Problem{problem.Errorf("name", "Topic is not the one in the state",
-			"%q is tainted, but replacing it would delete a topic that this state does not manage.\n"+
+		return []problem.Problem{problem.Errorf("name", "Topic identity does not match the state",
+			"Topic %q is tainted, but replacing it would delete a topic that this state does not manage.\n"+
 				"If this is the wrong cluster, correct bootstrap_servers. Otherwise, run terraform untaint ADDRESS "+
 				"and apply to adopt the topic first.", after)}
 	}
@@ -87,8 +87,8 @@ func (g *topicGuard) checkNew(ctx context.Context, before, after string) []probl
 
 	found := topicExists(after, "")
 	if !g.session.reporter.isFirst(found.Title) {
-		found.Detail = fmt.Sprintf("%q is in the cluster too. If its block, module or key was renamed, it needs a "+
-			"moved block.", after)
+		found.Detail = fmt.Sprintf("Topic %q also exists in the cluster. If its block, module or key was renamed, "+
+			"add a moved block.", after)
 	}
 	return []problem.Problem{found}
 }
@@ -105,12 +105,13 @@ func (g *topicGuard) markReplacement(ctx context.Context, name string) {
 
 // topicExists is the creation of what is there already. more is another way to get there, with its cure.
 func topicExists(name, more string) problem.Problem {
-	return problem.Errorf("name", "Topic exists already",
-		"%q is in the cluster, and not in the state. If\n%s"+
-			"  its block, module or key was renamed: add a moved block.\n"+
-			"  an apply was interrupted: KAFKASTORAGE_ADOPT_EXISTING=true terraform apply\n"+
-			"  it was made elsewhere: import it.\n    import {\n      to = ADDRESS\n      id = %[1]q\n    }\n"+
-			"Only destroying? Use terraform destroy -refresh=false, and this topic stays.", name, more)
+	return problem.Errorf("name", "Topic already exists",
+		"Topic %q exists in the cluster, but not in the state.\n"+
+			"%sIf its block, module or key was renamed, add a moved block.\n"+
+			"After an interrupted apply: KAFKASTORAGE_ADOPT_EXISTING=true terraform apply\n"+
+			"If it was created elsewhere, import it:\n"+
+			"  import {\n    to = ADDRESS\n"+
+			"    id = %[1]q\n  }\nTo destroy the other resources: terraform destroy -refresh=false", name, more)
 }
 
 // checkCollision refuses two topics of one plan whose names are the same to Kafka.
@@ -119,8 +120,9 @@ func (g *topicGuard) checkCollision(name string) []problem.Problem {
 	if other == name {
 		return nil
 	}
-	return []problem.Problem{problem.Errorf("name", "Two topics have names that collide",
-		"Rename %q or %q: Kafka's metrics write a dot as an underscore, so it allows only one of them.", name, other)}
+	return []problem.Problem{problem.Errorf("name", "Topic names collide",
+		"Topics %q and %q cannot both exist, because Kafka's metric names do not distinguish periods from "+
+			"underscores. Rename one of them.", name, other)}
 }
 
 // checkCurrent refuses to change a topic that is no longer what the plan was made for. Terraform refreshes no resource
@@ -133,7 +135,7 @@ func (g *topicGuard) checkCurrent(c *cluster, state *topicModel) []problem.Probl
 	} else if !isLive {
 		return planAgain(state.name(), "was deleted")
 	} else if state.isAnother(c) {
-		return planAgain(state.name(), "was created again")
+		return planAgain(state.name(), "was recreated")
 	}
 	now := *state
 	now.fill(c, live)
@@ -158,7 +160,7 @@ func (g *topicGuard) checkCurrent(c *cluster, state *topicModel) []problem.Probl
 // planAgain is a change that was planned for another topic than the cluster has now.
 func planAgain(name, what string) []problem.Problem {
 	return []problem.Problem{problem.Errorf("name", "Topic has changed since the plan",
-		"Plan again: since Terraform read %q, it %s. With -refresh=false a plan does not see that.", name, what)}
+		"Topic %q %s. Plan again, without -refresh=false, so that Terraform detects the drift.", name, what)}
 }
 
 // checkDelete refuses to delete a topic that is protected, or that Kafka depends on. Terraform tells at plan neither of
@@ -171,7 +173,7 @@ func (g *topicGuard) checkDelete(ctx context.Context, c *cluster, state *topicMo
 	}
 	if protected {
 		return []problem.Problem{problem.Errorf("", "Topic is protected from deletion",
-			"%q would be deleted with all its records. To do that on purpose, set deletion_protection = false, "+
+			"Topic %q would be deleted with all its records. If that is intended, set deletion_protection = false, "+
 				"apply, and plan again. If the topic is tainted, run terraform untaint ADDRESS first.", name)}
 	}
 	if c == nil {
@@ -186,12 +188,14 @@ func (g *topicGuard) checkDelete(ctx context.Context, c *cluster, state *topicMo
 
 // notInState is the deletion of a topic that only has the name of the state's.
 func (g *topicGuard) notInState(c *cluster, name string) []problem.Problem {
-	found := problem.Errorf("", "Topic is not the one in the state",
-		"%q in cluster %s is not deleted: it is not the topic that this state manages.", name, c.snapshot.ClusterID)
+	found := problem.Errorf("", "Topic identity does not match the state",
+		"Topic %q in cluster %s is not the topic that this state manages, so the provider does not delete it.",
+		name, c.snapshot.ClusterID)
 	if g.session.reporter.isFirst(found.Title) {
-		found.Detail += "\nIf this is the wrong cluster, correct bootstrap_servers or KAFKASTORAGE_BOOTSTRAP_SERVERS." +
-			"\nIf the topic or the cluster was made anew, apply once with the topic in the configuration, then " +
-			"delete it.\nTo keep it and forget it here: terraform state rm ADDRESS"
+		found.Detail += "\nIf this is the wrong cluster, correct bootstrap_servers or " +
+			"KAFKASTORAGE_BOOTSTRAP_SERVERS.\n" +
+			"If the topic or the cluster was recreated, apply once with the topic in the configuration, then delete " +
+			"it.\nTo stop managing it without deleting it: terraform state rm ADDRESS"
 	}
 	return []problem.Problem{found}
 }
@@ -209,6 +213,7 @@ func (g *topicGuard) checkDeletePermission(ctx context.Context, c *cluster, name
 		return nil
 	}
 
-	return []problem.Problem{problem.Warnf("", "Right to delete the topic may be missing",
-		"%q: %s", name, c.Login.Grant(name, "Delete"))}
+	return []problem.Problem{problem.Warnf("", "Permission to delete the topic may be missing",
+		"Kafka does not report Delete permission on topic %q, so the apply may fail. %s",
+		name, c.Login.Grant(name, "Delete"))}
 }

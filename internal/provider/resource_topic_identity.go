@@ -78,9 +78,9 @@ func (g *topicGuard) refreshID(ctx context.Context, c *cluster, state *topicMode
 
 	g.foreign.Store(live.Name, true)
 	resp.Diagnostics.Append(setPrivateString(ctx, resp.Private, seenKey, cmp.Or(live.ID, c.snapshot.ClusterID))...)
-	resp.Diagnostics.AddAttributeWarning(path.Root("name"), "Topic is not the one in the state", fmt.Sprintf(
-		"%q in cluster %s has a different topic_id or cluster ID: it was recreated, or this is another cluster. "+
-			"An apply adopts it.", live.Name, c.snapshot.ClusterID))
+	resp.Diagnostics.AddAttributeWarning(path.Root("name"), "Topic identity does not match the state", fmt.Sprintf(
+		"Topic %q in cluster %s has a different topic_id or cluster ID: it was recreated, or this is another "+
+			"cluster. An apply adopts it.", live.Name, c.snapshot.ClusterID))
 
 	return state.TopicID.ValueString()
 }

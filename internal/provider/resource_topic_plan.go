@@ -202,7 +202,8 @@ func (p *topicPlanner) planStorage(ctx context.Context, change plan.Change) bool
 
 	reserved, err := p.cluster.Reserve(p.cluster.Result(change))
 	if err != nil {
-		p.resp.Diagnostics.AddError("Reservation cannot be computed", fmt.Sprintf("%s: %v.", p.config.Name, err))
+		p.resp.Diagnostics.AddError("Reservation cannot be computed",
+			fmt.Sprintf("Topic %s is invalid: %v.", p.config.Name, err))
 		return false
 	}
 
@@ -258,9 +259,9 @@ func (p *topicPlanner) checkReassignment(ctx context.Context) []problem.Problem 
 	moves, _ := s.client.Moves(ctx) // not everybody may list them
 	for _, move := range moves[name] {
 		if target := len(move.Target); int64(target) != factor {
-			return []problem.Problem{problem.Warnf("replication_factor", "Replicas are still being moved",
-				"%q is on its way to %d replicas. To wait for them, apply replication_factor = %[2]d.\n"+
-					"To cancel the move, list its partitions in FILE, and call Kafka's tool:\n"+
+			return []problem.Problem{problem.Warnf("replication_factor", "Partition reassignment is still in progress",
+				"Topic %q is being reassigned to %d replicas. To wait, apply replication_factor = %[2]d.\n"+
+					"To cancel the reassignment, list its partitions in FILE and run the tool:\n"+
 					`  {"version": 1, "partitions": [{"topic": %[1]q, "partition": %[3]d, "replicas": [%[4]d]}]}`+"\n"+
 					"  kafka-reassign-partitions.sh --bootstrap-server HOST --cancel --reassignment-json-file FILE",
 				name, target, move.Partition, move.Target[0])}

@@ -413,7 +413,7 @@ func TestTopicProbe_MissingRightsAreHeardAtPlan(t *testing.T) {
 			}
 			if missing == "Delete" {
 				w.Write(changed)
-				w.Plan(tftest.Changes).Contains(t, "Warning: Right to delete the topic may be missing", grant)
+				w.Plan(tftest.Changes).Contains(t, "Warning: Permission to delete the topic may be missing", grant)
 				return
 			}
 			w.ExpectError(changed, "Not authorized to", grant)
@@ -431,7 +431,7 @@ func TestTopicAdvice_GivesTheNumber(t *testing.T) {
 	w.Write(advised + topic("inherits", 1, ""))
 	got := w.Plan(tftest.Changes)
 	got.Contains(t, "Warning: "+titleOutlives, "Set segment.ms to at most 259200000 (3 d)")
-	got.Omits(t, `"inherits":`, "similar warning")
+	got.Omits(t, `Topic "inherits"`, "similar warning")
 	w.Converge(advised)
 	w.Env["KAFKASTORAGE_ADVICE"] = "false"
 	w.Write(configured(`"retention.ms" = 259200001`))

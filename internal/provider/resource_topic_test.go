@@ -331,13 +331,13 @@ func TestTopicPlan_IsForTheTopicThatItWasMadeFor(t *testing.T) {
 	w.Write(topic("t", 2, ""))
 	w.Plan(tftest.Changes, "-out=saved")
 	alter(t, fake, "t", map[string]string{"retention.bytes": "5"})
-	apply().Contains(t, titleOutdated, `it now has "retention.bytes" = "5"`)
+	apply().Contains(t, titleOutdated, `Topic "t" now has "retention.bytes" = "5"`)
 	sets(t, fake, "t", map[string]string{"retention.bytes": "5"})
 	w.Plan(tftest.Changes, "-out=saved")
 	if err := fake.Cluster.DeleteTopic("t"); err != nil {
 		t.Fatal(err)
 	}
-	apply().Contains(t, titleOutdated, "it was deleted")
+	apply().Contains(t, titleOutdated, `Topic "t" was deleted`)
 }
 
 // A broker that catches up leaves out topics that exist. They do not leave the state for that.
@@ -374,7 +374,7 @@ func TestTopicReplicas_AnInterruptedRunIsContinued(t *testing.T) {
 	applied.Wait().Contains(t, titleMoving)
 	w.ExpectState(topicT, map[string]string{"replication_factor": "1"})
 	w.Write(replicated(1, ""))
-	w.Plan(tftest.NoChanges).Contains(t, "Warning: "+titleMoving, "on its way to 2 replicas", "--cancel")
+	w.Plan(tftest.NoChanges).Contains(t, "Warning: "+titleMoving, "being reassigned to 2 replicas", "--cancel")
 	w.Write(replicated(2, `timeouts = { update = "1s" }`))
 	w.Apply(tftest.Failure).Contains(t, titleMoving)
 	moves.Last(1)

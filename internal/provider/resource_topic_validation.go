@@ -85,8 +85,9 @@ func (v *brokerValidator) explain(err error, verb string, change plan.Change) []
 	case !errors.As(err, &rejected) && !errors.As(err, &moving):
 		return v.session.reporter.connectionFailure(err)
 	case rejected != nil && rejected.Code == "INVALID_TOPIC_EXCEPTION":
-		return []problem.Problem{problem.Warnf("name", "Topic name collides with another one",
-			"%q: %s\nChoose another name. If this plan deletes the other topic, apply that first.",
+		return []problem.Problem{problem.Warnf("name", "Topic name collides with an existing topic",
+			"Topic %q was rejected: %s\n"+
+				"Choose a different name. If this plan deletes the other topic, apply that first.",
 			change.After.Name, quote(rejected))}
 	}
 
@@ -114,8 +115,8 @@ func checkIgnoredSettings(c *cluster, change plan.Change) []problem.Problem {
 
 		problems = append(problems, problem.Problem{
 			Severity: problem.Advice, At: key, Title: "Cluster may ignore this topic setting",
-			Detail: fmt.Sprintf("%q: no topic in this cluster reports %q. Some Kafka-compatible services, such as "+
-				"Redpanda, accept settings that they do not store, and later applies then fail.\n"+
+			Detail: fmt.Sprintf("Topic %q sets %q, which no topic in this cluster reports. Some Kafka-compatible "+
+				"services, such as Redpanda, accept settings that they do not store, and later applies then fail.\n"+
 				"Remove the setting unless the service documents it.", change.After.Name, key),
 		})
 	}
@@ -158,14 +159,14 @@ func (v *brokerValidator) notValidated(answer error) []problem.Problem {
 	if v.session.settings.PlanValidation == providerconfig.ValidateOffline || !v.session.reporter.isFirst(title) {
 		return nil
 	}
-	why := "This user may only read topics."
+	why := "The provider's principal has read-only access to topics."
 	if kafka.IsThrottled(answer) {
-		why = "Its quota for changes (controller_mutation_rate) is used up."
+		why = "The controller mutation quota (controller_mutation_rate) is exhausted."
 	} else if answer != nil {
 		why = sentence(answer)
 	}
-	detail := why + " The apply may still be refused, by a policy or for a missing right.\n" +
-		"To plan without asking the cluster, set plan_validation = \"offline\"."
+	detail := why + " The apply may still fail because of a broker policy or a missing permission.\n" +
+		"To skip broker validation, set plan_validation = \"offline\"."
 	return []problem.Problem{{Severity: problem.Advice, Title: title, Detail: detail}}
 }
 

@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	titleCollide      = "Two topics have names that collide"
-	titleCollides     = "Topic name collides with another one"
+	titleCollide      = "Topic names collide"
+	titleCollides     = "Topic name collides with an existing topic"
 	titleNotValidated = "The cluster did not validate the whole plan"
 )
 
@@ -74,7 +74,7 @@ func TestValidation_MissingCreateIsFoundAtPlan(t *testing.T) {
 			if writes {
 				w.Plan(tftest.Failure).Contains(t, "--operation Create --topic 'new'")
 			} else {
-				w.Plan(tftest.Changes).Contains(t, "Warning: "+titleNotValidated, "may only read")
+				w.Plan(tftest.Changes).Contains(t, "Warning: "+titleNotValidated, "read-only access")
 			}
 		}
 	}

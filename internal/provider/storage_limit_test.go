@@ -305,10 +305,13 @@ func TestQuota_WarnsOfALimitThatChecksLittle(t *testing.T) {
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 100 << 30})
 	const topics = "config = { \"retention.bytes\" = 1073741824 }"
 	for name, tt := range map[string]struct{ head, accounting, title string }{
-		"capacity":   {withQuota(fake, "kafka", 1e15, ""), "", "Storage limit is larger than the disks"},
-		"platform":   {eventStreams(fake, 1<<37, ""), "", "Cluster does not look like IBM Event Streams"},
-		"accounting": {withQuota(fake, "kafka", 1<<37, ""), "measured", "Storage is counted in another way"},
-		"name":       {withQuota(fake, "kafka", 1<<37, ""), "", titleNotCovered},
+		"capacity": {withQuota(fake, "kafka", 1e15, ""), "", "Storage limit is larger than the disks"},
+		"platform": {eventStreams(fake, 1<<37, ""), "", "Cluster does not look like IBM Event Streams"},
+		"accounting": {
+			withQuota(fake, "kafka", 1<<37, ""), "measured",
+			"Environment variable changes the storage accounting",
+		},
+		"name": {withQuota(fake, "kafka", 1<<37, ""), "", titleNotCovered},
 	} {
 		w := tftest.WithProvider(t, tt.head)
 		w.Env["KAFKASTORAGE_ACCOUNTING"] = tt.accounting

@@ -23,8 +23,8 @@ func TestRedpanda_WarnsAboutDiscardedSetting(t *testing.T) {
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), ""))
 	w.Write(configured(`"min.insync.replicas" = 2, "compression.type" = "zstd"`))
 	got := w.Plan(tftest.Changes)
-	got.Contains(t, "Warning: Cluster may ignore this topic setting", `reports "min.insync.replicas"`)
-	got.Omits(t, `reports "compression.type"`, "similar warning")
+	got.Contains(t, "Warning: Cluster may ignore this topic setting", `sets "min.insync.replicas", which no topic`)
+	got.Omits(t, `sets "compression.type"`, "similar warning")
 }
 
 func TestRedpanda_AcceptsOverrideReportedAsInherited(t *testing.T) {

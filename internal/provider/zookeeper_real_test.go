@@ -176,7 +176,7 @@ func TestRealZooKeeper_RejectsTieredStorage(t *testing.T) {
 	c.create(kafkatest.RealTopic{Name: "existing"})
 	title, fix := "Kafka version does not support tiered storage", "3.6"
 	if c.AtLeast(3, 6) {
-		title, fix = "Cluster has no tiered storage", "remote.log.storage.system.enable"
+		title, fix = "Tiered storage is disabled on the cluster", "remote.log.storage.system.enable"
 	}
 
 	w := tftest.WithProvider(t, plainKafka(c))

@@ -319,12 +319,12 @@ func TestConnectionSettings_Accounting(t *testing.T) {
 		{platform: "kafka", quota: `{"topic_prefix": "a."}`, err: "Set storage_quota.capacity_bytes"},
 		{platform: "kafka", quota: `{"topic_prefix": "a.", "accounting": "measured"}`, err: "topic_prefix needs it"},
 		{platform: "event_streams", quota: "{}", err: "Set storage_quota.capacity_bytes"},
-		{platform: "event_streams", quota: `{"accounting": "measured"}`, err: "limits what topics reserve"},
+		{platform: "event_streams", quota: `{"accounting": "measured"}`, err: "limits reserved storage"},
 		{platform: "msk_express", quota: "{}", environment: capacity, enforced: true},
-		{platform: "msk_express", quota: `{"accounting": "measured"}`, err: "Express brokers have no disks"},
+		{platform: "msk_express", quota: `{"accounting": "measured"}`, err: "have no fixed disk size"},
 		{platform: "apsaramq", quota: "null"},
 		{platform: "apsaramq", quota: "{}", environment: capacity, want: storagelimit.Measured, enforced: true},
-		{platform: "apsaramq", quota: `{"accounting": "reserved"}`, err: "kept by time"},
+		{platform: "apsaramq", quota: `{"accounting": "reserved"}`, err: "time-based retention"},
 	} {
 		block := fmt.Sprintf(`"platform": %q, "storage_quota": %s`, tt.platform, tt.quota)
 		got, err := readSettings(t, block, tt.environment)

@@ -40,18 +40,19 @@ func (r *settingsReader) accounting(settings *Settings) {
 	}
 	if from := r.source[argument]; from != FromConfiguration && text != "" && text != string(byDefault) &&
 		r.hasBlock("storage_quota") {
-		r.diags.AddWarning("Storage is counted in another way",
-			fmt.Sprintf("%s=%s changes what the limit of the provider block is compared with. Unset it, or set "+
+		r.diags.AddWarning("Environment variable changes the storage accounting",
+			fmt.Sprintf("%s=%s changes how the storage_quota block counts storage. Unset the variable, or set "+
 				"accounting in storage_quota.", from, text))
 	}
 	switch accounting := storagelimit.Accounting(r.choice(argument, cmp.Or(text, string(byDefault)))); {
 	case accounting == storagelimit.Measured && platform == reservation.MSKExpress:
 		r.invalid(argument, text,
-			"\"reserved\": Express brokers have no disks that fill up. Set capacity_bytes as a budget")
+			"\"reserved\": Express brokers have no fixed disk size. Set capacity_bytes as a budget")
 	case accounting == storagelimit.Measured && !platform.Measures():
-		r.invalid(argument, text, "\"reserved\": this service limits what topics reserve. Set capacity_bytes")
+		r.invalid(argument, text,
+			"\"reserved\": this service limits reserved storage, not disk usage. Set capacity_bytes")
 	case accounting == storagelimit.Reserved && platform == reservation.ApsaraMQ:
-		r.invalid(argument, text, "\"measured\": topics of ApsaraMQ are kept by time and reserve no storage")
+		r.invalid(argument, text, "\"measured\": ApsaraMQ topics use time-based retention and reserve no storage")
 	case text == "" && !limits.HasCapacity() && limits.LimitsPartitions() &&
 		(accounting == storagelimit.Reserved || settings.TopicPrefix != ""): // only partitions are limited
 	case accounting == storagelimit.Reserved && !limits.HasCapacity():

@@ -46,7 +46,7 @@ func ParsePlatform(name string) (Platform, error) {
 		}
 		names = append(names, fmt.Sprintf("%q", string(platform)))
 	}
-	return "", fmt.Errorf("%q is not a platform: use %s", name, strings.Join(names, " or "))
+	return "", fmt.Errorf("%q is not a valid platform: use %s", name, strings.Join(names, " or "))
 }
 
 // Tiers says whether a topic's settings can move closed segments to a remote tier

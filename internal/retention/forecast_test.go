@@ -198,23 +198,24 @@ func TestSummary(t *testing.T) {
 	}{
 		{
 			retention.Scenario{Rules: threeDays, BytesPerSecond: kib},
-			"Kept for 3 d, but up to 10 d, because a segment stays open for 7 d; segment.ms = 86400000 makes it 4 d.",
+			"Kept for 3 d, but up to 10 d, because a segment stays active for 7 d; segment.ms = 86400000 reduces " +
+				"that to 4 d.",
 		},
 		{
 			retention.Scenario{Rules: threeDays, Start: day},
-			"Kept for 3 d, but up to 10 d, because a segment stays open for 7 d if little is written; " +
-				"segment.ms = 86400000 makes it 4 d.",
+			"Kept for 3 d, but up to 10 d, because a segment stays active for 7 d at low throughput; " +
+				"segment.ms = 86400000 reduces that to 4 d.",
 		},
 		{
 			retention.Scenario{Rules: rules(t, "retention.bytes", "10737418240", "segment.ms", "86400000")},
-			"Kept for 7 d, but up to 8 d, because a segment stays open for 1 d if little is written. " +
+			"Kept for 7 d, but up to 8 d, because a segment stays active for 1 d at low throughput. " +
 				"A busy partition keeps only 10 GiB.",
 		},
-		{retention.Scenario{Rules: tenGiB}, "Kept until 10 GiB of newer messages follow."},
+		{retention.Scenario{Rules: tenGiB}, "Kept until 10 GiB of newer records are written."},
 		{retention.Scenario{Rules: threeDays, BytesPerSecond: 100 * mib}, "Kept for 3 d."},
 		{
 			retention.Scenario{Rules: minuteOnly, BytesPerSecond: mib},
-			"Kept for 1 min, but up to 23 min 4 s, because a segment stays open for 17 min 4 s " +
+			"Kept for 1 min, but up to 23 min 4 s, because a segment stays active for 17 min 4 s " +
 				"and the brokers check every 5 min.",
 		},
 		{
@@ -227,32 +228,32 @@ func TestSummary(t *testing.T) {
 		},
 		{
 			retention.Scenario{Rules: tenGiB, BytesPerSecond: mib},
-			"Kept for up to 3 h 12 min, until 10 GiB of newer messages follow.",
+			"Kept for up to 3 h 12 min, until 10 GiB of newer records are written.",
 		},
 		{
 			retention.Scenario{Rules: tenGiB, BytesPerSecond: kib, Stop: hour},
-			"Kept forever, because too little is written after it to reach retention.bytes.",
+			"Kept forever, because too little data follows the first segment to reach retention.bytes.",
 		},
 		{
 			retention.Scenario{Rules: rules(t, "retention.ms", "-1"), BytesPerSecond: kib},
-			"Kept forever, because the topic has no limit.",
+			"Kept forever, because the topic has no retention limit.",
 		},
 		{
 			retention.Scenario{Rules: rules(t, "retention.ms", "9223372036854775807")},
-			"Kept forever, because the topic has no limit.",
+			"Kept forever, because the topic has no retention limit.",
 		},
 		{
 			live,
-			"Kept for 5 d, but up to 5 d 6 h, because a segment stays open for 6 h. " +
+			"Kept for 5 d, but up to 5 d 6 h, because a segment stays active for 6 h. " +
 				"On the brokers for up to 2 d 6 h, then in the remote tier only.",
 		},
-		{idle, "Kept forever, because Kafka before 3.7 never closes the last segment of an idle tiered topic."},
+		{idle, "Kept forever, because Kafka before 3.7 never rolls the active segment of an idle tiered topic."},
 		{
 			apsara(t, 8*kib, 0, 0),
-			"Kept for 3 d, but up to 5 d 4 h, because a segment stays open for 1 d 12 h " +
+			"Kept for 3 d, but up to 5 d 4 h, because a segment stays active for 1 d 12 h " +
 				"and expired segments are deleted daily at 04:00.",
 		},
-		{apsara(t, 8*kib, 0, 80), "Kept for 3 d, but up to 4 d 12 h, because a segment stays open for 1 d 12 h."},
+		{apsara(t, 8*kib, 0, 80), "Kept for 3 d, but up to 4 d 12 h, because a segment stays active for 1 d 12 h."},
 		{
 			apsara(t, 8*kib, 0, 87),
 			"Kept for only 1 d 12 h instead of 3 d, because ApsaraMQ deletes the oldest segments while its disk is " +
@@ -260,7 +261,7 @@ func TestSummary(t *testing.T) {
 		},
 		{
 			apsara(t, 0, 0, 0),
-			"Kept for 3 d, but forever if little is written, because ApsaraMQ deletes full segments only, " +
+			"Kept for 3 d, but forever at low throughput, because ApsaraMQ deletes full segments only, " +
 				"and this one never reaches 1 GiB.",
 		},
 		{

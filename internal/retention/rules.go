@@ -38,8 +38,8 @@ type Rules struct {
 }
 
 // ErrCompacted is the answer for a compacted topic.
-var ErrCompacted = errors.New("a compacted topic keeps the newest message of each key, so its messages have no date " +
-	"of deletion; use a topic with cleanup.policy = delete")
+var ErrCompacted = errors.New("a compacted topic keeps the latest record of each key indefinitely, so it has no " +
+	"retention timeline; use a topic with cleanup.policy = delete")
 
 // ReadRules reads a topic's settings in force. A setting that is absent has Kafka's own default.
 func ReadRules(settings topicconfig.Settings) (Rules, error) {

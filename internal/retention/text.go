@@ -21,9 +21,9 @@ func Summary(s Scenario) string {
 	unknown := s.BytesPerSecond == 0
 	switch {
 	case l.gone() == Never && unknown && timed:
-		return fmt.Sprintf("Kept for %s, but forever if little is written, because %s.", about(ms), e.whyKept())
+		return fmt.Sprintf("Kept for %s, but forever at low throughput, because %s.", about(ms), e.whyKept())
 	case l.gone() == Never && unknown && sized:
-		return fmt.Sprintf("Kept until %s of newer messages follow.", units.FormatBytes(bytes))
+		return fmt.Sprintf("Kept until %s of newer records are written.", units.FormatBytes(bytes))
 	case l.gone() == Never:
 		return "Kept forever, because " + e.whyKept() + "."
 	}
@@ -52,7 +52,7 @@ func (e engine) headline(l life) string {
 	bytes, _ := e.Rules.RetentionBytes.Bounded()
 	switch {
 	case why == BySize && !timed:
-		return fmt.Sprintf("Kept for up to %s, until %s of newer messages follow.", about(age),
+		return fmt.Sprintf("Kept for up to %s, until %s of newer records are written.", about(age),
 			units.FormatBytes(bytes))
 	case why == BySize && age < ms:
 		return fmt.Sprintf("Kept for only %s%s, because a partition keeps %s.",
@@ -68,7 +68,8 @@ func (e engine) headline(l life) string {
 		about(ms), about(age), e.whyLater(l, age-ms), e.cure(l, ms))
 }
 
-// cure offers a shorter segment.ms where a segment stays open for as long as its messages are to be kept. Below an hour
+// cure offers a shorter segment.ms where a segment stays active for as long as its messages are to be kept. Below an
+// hour
 // some services would refuse it.
 func (e engine) cure(l life, ms int64) string {
 	if e.ApsaraMQ != nil || ms < hourMs || l.newest-l.at[Opened] < ms {
@@ -76,7 +77,7 @@ func (e engine) cure(l life, ms int64) string {
 	}
 	e.Rules.SegmentMs = min(ms, dayMs)
 	sooner := newEngine(e.Scenario, true).follow(0).gone() - e.Start
-	return fmt.Sprintf("; segment.ms = %d makes it %s", e.Rules.SegmentMs, about(sooner))
+	return fmt.Sprintf("; segment.ms = %d reduces that to %s", e.Rules.SegmentMs, about(sooner))
 }
 
 // whyLater is why a message is deleted so much later than its limit says.
@@ -85,9 +86,9 @@ func (e engine) whyLater(l life, later int64) string {
 	if l.at[Copied] != Never {
 		interval = e.TaskMs
 	}
-	reasons := []string{fmt.Sprintf("a segment stays open for %s", about(open))}
+	reasons := []string{fmt.Sprintf("a segment stays active for %s", about(open))}
 	if e.BytesPerSecond == 0 {
-		reasons[0] += " if little is written"
+		reasons[0] += " at low throughput"
 	}
 	switch wait := later - open; {
 	case e.runsDaily():
@@ -106,14 +107,14 @@ func (e engine) whyKept() string {
 	_, sized := e.Rules.RetentionBytes.Bounded()
 	switch {
 	case !timed && (!sized || e.ApsaraMQ != nil):
-		return "the topic has no limit"
+		return "the topic has no retention limit"
 	case e.ApsaraMQ != nil:
 		return "ApsaraMQ deletes full segments only, and this one never reaches " +
 			units.FormatBytes(e.Rules.SegmentBytes)
 	case timed:
-		return "Kafka before 3.7 never closes the last segment of an idle tiered topic"
+		return "Kafka before 3.7 never rolls the active segment of an idle tiered topic"
 	}
-	return "too little is written after it to reach retention.bytes"
+	return "too little data follows the first segment to reach retention.bytes"
 }
 
 // about is a duration in its two largest units.

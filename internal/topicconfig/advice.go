@@ -72,7 +72,7 @@ func adviseLateDeletion(c *check) *advice {
 	return &advice{
 		title: "Records outlive retention.ms", extent: float64(active) / float64(retention),
 		about: about,
-		text: fmt.Sprintf("with %s, a segment can stay active for %s, and %s only starts after it rolls.%s",
+		text: fmt.Sprintf("has %s, so a segment can stay active for %s, and %s only starts after it rolls.%s",
 			cause, span(active), c.value(RetentionMs), c.offer(SegmentMs, "at most ", max(retention, hourMs))),
 	}
 }
@@ -91,8 +91,9 @@ func adviseIgnoredRetention(c *check) *advice {
 		return &advice{
 			title: "Retention has no effect on a compacted topic", about: keys{key, CleanupPolicy},
 			extent: -float64(limit), // the lower the limit, the more the user expects to be deleted
-			text: fmt.Sprintf(`%s deletes nothing with cleanup.policy = compact. Remove %s, or use "compact,delete" `+
-				"to delete old records even if they are the latest of their key.", c.value(key), key),
+			text: fmt.Sprintf("has %s, which deletes nothing with cleanup.policy = compact. Remove %s, or set "+
+				"cleanup.policy to \"compact,delete\" to delete old records even if they are the latest of their key.",
+				c.value(key), key),
 		}
 	}
 	return nil
@@ -131,8 +132,9 @@ func adviseManySegments(c *check) *advice {
 	return &advice{
 		title: "Topic can have too many segments", extent: segments,
 		about: keys{key, RetentionMs, RetentionBytes, LocalRetentionMs, LocalRetentionBytes, CleanupPolicy, Partitions},
-		text: fmt.Sprintf("with %s, a broker can have %.0f segments of this topic. Above %d it can run out of memory "+
-			"maps (vm.max_map_count). Raise %s, or lower the retention.", c.value(key), segments, maxSegments, key),
+		text: fmt.Sprintf("has %s, so it can have %.0f segments on one broker. Above %d, a broker can run out of "+
+			"memory maps (vm.max_map_count). Raise %s, or lower the retention.",
+			c.value(key), segments, maxSegments, key),
 	}
 }
 
@@ -145,7 +147,7 @@ func adviseLargeMessages(c *check) *advice {
 	return &advice{
 		title: "max.message.bytes exceeds the segment size", about: keys{MaxMessageBytes, SegmentBytes},
 		extent: float64(message - segment),
-		text: fmt.Sprintf("%s is more than %s, so Kafka rejects batches of that size.%s",
+		text: fmt.Sprintf("has %s, but Kafka rejects batches that are larger than %s.%s",
 			c.value(MaxMessageBytes), c.value(SegmentBytes), c.offer(MaxMessageBytes, "at most ", segment)),
 	}
 }
@@ -164,7 +166,7 @@ func adviseFullIndex(c *check) *advice {
 	return &advice{
 		title: "Full index rolls segments early", about: keys{SegmentIndexBytes, IndexIntervalBytes, SegmentBytes},
 		extent: float64(segment - indexed),
-		text: fmt.Sprintf("%s can be full after %s, long before the segment reaches %s.%s",
+		text: fmt.Sprintf("has %s. The index can be full after %s, long before the segment reaches %s.%s",
 			c.value(SegmentIndexBytes), size(indexed), c.value(SegmentBytes),
 			c.offer(SegmentIndexBytes, "at least ", timeEntryBytes*(entries+1))),
 	}
@@ -179,8 +181,8 @@ func adviseNoLocalSavings(c *check) *advice {
 	return &advice{
 		title: "Tiered storage frees no local disk",
 		about: keys{LocalRetentionMs, LocalRetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},
-		text: "the brokers keep all data until it expires, and the remote tier stores a second copy. " +
-			"Set local.retention.ms or local.retention.bytes to what the brokers should keep.",
+		text: "keeps all data on the brokers until it expires, and a second copy in the remote tier. Set " +
+			"local.retention.ms or local.retention.bytes to what the brokers should keep.",
 	}
 }
 
@@ -204,7 +206,7 @@ func adviseShortLocalRetention(c *check) *advice {
 	}
 	return &advice{
 		title: "Local retention ends before the next check", about: keys{key, RemoteStorageEnable},
-		text: fmt.Sprintf("with %s, every retention check can roll a small segment and copy it to the remote tier.%s",
+		text: fmt.Sprintf("has %s, so every retention check can roll a small segment and copy it to the remote tier.%s",
 			c.value(key), c.offer(key, "at least ", least)),
 	}
 }
@@ -217,6 +219,6 @@ func adviseInheritedInfiniteRetention(c *check) *advice {
 	return &advice{
 		title: "Remote data is never deleted",
 		about: keys{RetentionMs, RetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},
-		text:  "the cluster's default retention is infinite. Set retention.ms on the topic, to -1 if that is intended.",
+		text:  "inherits the cluster's infinite retention. Set retention.ms on the topic, to -1 if that is intended.",
 	}
 }

@@ -133,7 +133,7 @@ func (c *check) add(severity problem.Severity, title string, about keys, text st
 	i := slices.IndexFunc(about, func(key string) bool { return c.Changed == nil || c.Changed[key] })
 	if i >= 0 {
 		c.problems = append(c.problems, problem.Problem{
-			Severity: severity, At: about[i], Title: title, Detail: fmt.Sprintf("%q: %s", c.Topic, text),
+			Severity: severity, At: about[i], Title: title, Detail: fmt.Sprintf("Topic %q %s", c.Topic, text),
 		})
 	}
 }
@@ -244,7 +244,7 @@ func amount(key string, n int64) string {
 func readable(key string, n int64) string {
 	switch {
 	case n == followTotal && strings.HasPrefix(key, "local."):
-		return "the same as the total"
+		return "same as the total retention"
 	case n == -1 && strings.Contains(key, "retention."):
 		return "no limit"
 	case strings.HasSuffix(key, ".ms") && n >= 1000:

@@ -91,49 +91,52 @@ var facts = []struct {
 		{"4.2", "tiered cleanup.policy=", "cleanup.policy="},
 		{"4.0", "tiered cleanup.policy=", "tiered"},
 	}},
-	{"Tiered setting is too new for this cluster", []side{
+	{"Tiered storage setting requires a newer Kafka version", []side{
 		{"3.8", "remote.log.copy.disable=false", "tiered"},
 		{"3.9 zk", "remote.log.copy.disable=false", "tiered"},
 		{"3.8", "tiered remote.log.delete.on.disable=true", "tiered -> remote.log.delete.on.disable=true"},
 		{"4.3", "tiered remote.copy.lag.ms=0", "stopped"},
 	}},
-	{"Segment is too small", []side{
+	{"segment.bytes is too small", []side{
 		{"4.1", "segment.bytes=1048575", "segment.bytes=1048576"},
 		{"4.0", "segment.bytes=1048575", "segment.bytes=1048576"},
 		{"3.9", "segment.bytes=1048575", "segment.bytes=1048576"},
 	}},
-	{"Index is too small for one entry", []side{{"", "segment.index.bytes=11", "segment.index.bytes=12"}}},
+	{"segment.index.bytes is too small", []side{{"", "segment.index.bytes=11", "segment.index.bytes=12"}}},
 
-	{"Segment is too small for Amazon MSK", []side{{"msk", "msk segment.bytes=50331647", "msk"}}},
-	{"Segment is too short for Amazon MSK", []side{{"msk", "msk segment.ms=599999", "msk"}}},
-	{"Total retention is too short for Amazon MSK", []side{
+	{"segment.bytes is too small for Amazon MSK", []side{{"msk", "msk segment.bytes=50331647", "msk"}}},
+	{"segment.ms is too short for Amazon MSK", []side{{"msk", "msk segment.ms=599999", "msk"}}},
+	{"retention.ms is too short for Amazon MSK", []side{
 		{"msk", "msk retention.ms=259199999", "msk"},
 		{"msk", "msk retention.ms=0", "msk retention.ms=-1"},
 	}},
-	{"Tiered topic must set retention.ms itself on Amazon MSK", []side{{"msk", "msk inherited=retention.ms", "msk"}}},
-	{"Cleanup policy of a tiered topic is fixed on Amazon MSK", []side{
+	{
+		"Tiered topic requires an explicit retention.ms on Amazon MSK",
+		[]side{{"msk", "msk inherited=retention.ms", "msk"}},
+	},
+	{"cleanup.policy of a tiered topic cannot change on Amazon MSK", []side{
 		{"msk", "msk -> msk cleanup.policy=", "msk -> msk cleanup.policy=delete,delete"},
 	}},
-	{"Tiered storage stays off on Amazon MSK", []side{
+	{"Tiered storage cannot be re-enabled on Amazon MSK", []side{
 		{"msk", "flush.ms=5 -> msk disabled", "flush.ms=5 -> msk"},
 	}},
 
-	{"Local retention is longer than the total", []side{
+	{"Local retention exceeds the total retention", []side{
 		{"", "tiered local.retention.ms=864000000 inherited=retention.ms", "tiered local.retention.ms=604800000"},
 		{"", "tiered local.retention.ms=-1", "tiered local.retention.ms=-1 retention.ms=-1"},
 		{"", "tiered local.retention.bytes=1 retention.bytes=0", "tiered local.retention.bytes=1 retention.bytes=-7"},
 		{"", "tiered local.retention.ms=2 retention.ms=1", "local.retention.ms=2 retention.ms=1"},
 		{"", "tiered local.retention.ms=86400000 retention.ms=3600000 changed=retention.ms", "tiered"},
 	}},
-	{"Local retention must be shorter than the total", []side{
+	{"Local retention must be less than the total retention", []side{
 		{"msk", "msk local.retention.ms=259200000", "msk local.retention.ms=259199999"},
 		{"msk", "msk local.retention.bytes=0 retention.bytes=0", "msk retention.bytes=0"},
 	}},
-	{"Local retention must be the total while copying is disabled", []side{
+	{"Local retention must equal the total retention when copying is disabled", []side{
 		{"", "stopped local.retention.ms=86400000", "stopped local.retention.ms=604800000"},
 		{"", "stopped local.retention.bytes=-1 retention.bytes=-5", "stopped local.retention.bytes=-1"},
 	}},
-	{"Copy lag is longer than local retention", []side{
+	{"Remote copy lag exceeds the local retention", []side{
 		{
 			"4.4", "tiered local.retention.ms=10 remote.copy.lag.ms=11",
 			"tiered local.retention.ms=10 remote.copy.lag.ms=10",
@@ -147,12 +150,12 @@ var facts = []struct {
 	}},
 
 	// KIP-950 came with 3.9; Amazon MSK has a way of its own before.
-	{"Switching tiered storage off deletes remote data", []side{
+	{"Disabling tiered storage deletes remote data", []side{
 		{"", "tiered local.retention.ms=86400000 -> flush.ms=5", "tiered -> tiered"},
 		{"4.1", "tiered -> remote.log.delete.on.disable=false", "flush.ms=5 -> flush.ms=6"},
 		{"msk 3.6", "tiered -> flush.ms=5", "tiered -> flush.ms=5 consent"},
 	}},
-	{"This version of Kafka cannot switch tiered storage off", []side{
+	{"Kafka version does not support disabling tiered storage", []side{
 		{"3.8", "tiered -> remote.log.delete.on.disable=true consent", "tiered -> tiered"},
 		{"3.9 zk", "tiered -> flush.ms=5", "tiered -> tiered"},
 	}},
@@ -192,11 +195,11 @@ var facts = []struct {
 		},
 		{"", "replicas=9 segment.ms=60000", "replicas=9 segment.ms=60000 tiered local.retention.ms=86400000"},
 	}},
-	{"Retention looks like seconds", []side{
+	{"Retention appears to be in seconds", []side{
 		{"", "retention.ms=604800", "retention.ms=604801"},
 		{"", "retention.ms=2592000", "retention.ms=3628800"},
 	}},
-	{"Local retention stays in force on Amazon MSK", []side{
+	{"Local retention still applies on Amazon MSK", []side{
 		{
 			"msk 3.8", "msk local.retention.ms=86400000 -> local.retention.ms=86400000 consent",
 			"msk -> flush.ms=5 consent",

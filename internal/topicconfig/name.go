@@ -4,6 +4,7 @@
 package topicconfig
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -17,14 +18,15 @@ func CheckName(name string) error {
 	bad := strings.IndexFunc(name, func(r rune) bool { return !isNameCharacter(r) })
 	switch {
 	case name == "":
-		return fmt.Errorf("%q is empty", name)
+		return errors.New("the name is empty")
 	case name == "." || name == "..":
-		return fmt.Errorf("%q cannot be a topic's name: it is a folder of the broker", name)
+		return fmt.Errorf("%q is not allowed, because it refers to a directory", name)
 	case bad >= 0:
-		return fmt.Errorf("%q contains %q; use ASCII letters, digits, dots, underscores, dashes",
+		return fmt.Errorf("%q contains %q, but only ASCII letters, digits, periods, underscores and hyphens "+
+			"are allowed",
 			name, []rune(name[bad:])[0])
 	case len(name) > MaxName:
-		return fmt.Errorf("%q has %d characters; a topic's name has at most %d", name, len(name), MaxName)
+		return fmt.Errorf("%q has %d characters, but the maximum is %d", name, len(name), MaxName)
 	}
 	return nil
 }

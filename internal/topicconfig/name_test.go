@@ -20,7 +20,7 @@ func TestCheckName_TakesWhatKafkaTakes(t *testing.T) {
 		}
 	}
 	for name, reason := range map[string]string{
-		"": "empty", ".": "folder", "..": "folder", strings.Repeat("x", 250): "250 characters",
+		"": "empty", ".": "directory", "..": "directory", strings.Repeat("x", 250): "250 characters",
 		"bad/name": "'/'", "with blank": "' '", "größe": "'ö'", "a\n": `'\n'`, "\xff": "'\uFFFD'",
 	} {
 		if err := topicconfig.CheckName(name); err == nil || !strings.Contains(err.Error(), reason) {

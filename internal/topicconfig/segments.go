@@ -21,14 +21,16 @@ func (c *check) segmentSize() {
 	if !ok || segment >= LeastSegmentBytes || c.Service != nil || c.MSK && c.tiered() {
 		return
 	}
-	const title = "Segment is too small"
+	const title = "segment.bytes is too small"
 	offer := c.offer(SegmentBytes, "at least ", LeastSegmentBytes)
 	switch {
 	case c.Version.AtLeast(4, 1):
-		c.errorf(title, keys{SegmentBytes}, "Kafka %s refuses %s.%s", c.Version, c.value(SegmentBytes), offer)
+		c.errorf(title, keys{SegmentBytes}, "has %s, which Kafka %s rejects.%s",
+			c.value(SegmentBytes), c.Version, offer)
 	case c.Version.Known():
 		c.warnf(title, keys{SegmentBytes},
-			"brokers of Kafka 4.1 and later do not start while a topic has %s.%s", c.value(SegmentBytes), offer)
+			"has %s, which prevents brokers from starting after an upgrade to Kafka 4.1 or later.%s",
+			c.value(SegmentBytes), offer)
 	}
 }
 
@@ -36,8 +38,8 @@ func (c *check) segmentSize() {
 // every append would close a segment (TimeIndex.java, Apache Kafka 4.4). By our choice.
 func (c *check) indexSize() {
 	if index, ok := c.number(SegmentIndexBytes); ok && index < timeEntryBytes {
-		c.errorf("Index is too small for one entry", keys{SegmentIndexBytes},
-			"%s is too small for a single index entry (12 bytes).%s",
+		c.errorf("segment.index.bytes is too small", keys{SegmentIndexBytes},
+			"has %s, which is less than one index entry (12 bytes).%s",
 			c.value(SegmentIndexBytes), c.offer(SegmentIndexBytes, "", 10<<20))
 	}
 }
@@ -49,8 +51,8 @@ func (c *check) localOnMSK() {
 		local, total, ok := c.numbers(d.local, d.total)
 		if ok && c.MSK && c.wasTiered() && c.untiered() && !c.Version.AtLeast(3, 9) &&
 			local >= 0 && (total < 0 || local < total) {
-			c.warnf("Local retention stays in force on Amazon MSK", keys{d.local, RemoteStorageEnable},
-				"Amazon MSK goes by %s also without tiered storage. To keep data for %s, leave %s out.",
+			c.warnf("Local retention still applies on Amazon MSK", keys{d.local, RemoteStorageEnable},
+				"has %s, which Amazon MSK enforces even after tiered storage is disabled. For %s to apply, remove %s.",
 				c.value(d.local), c.value(d.total), d.local)
 		}
 	}
@@ -62,8 +64,9 @@ func (c *check) retentionInSeconds() {
 	for _, key := range []string{RetentionMs, LocalRetentionMs} {
 		applies := c.copies() || key == RetentionMs && policy.Delete
 		if ms, ok := c.number(key); ok && applies && looksLikeSeconds(ms) {
-			c.warnf("Retention looks like seconds", keys{key}, "%s is in milliseconds. For %s, write %d.",
-				c.value(key), span(ms*1000), ms*1000)
+			c.warnf("Retention appears to be in seconds",
+				keys{key}, "has %s, because the unit is milliseconds. For %s, set %s to %d.",
+				c.value(key), span(ms*1000), key, ms*1000)
 		}
 	}
 }

@@ -38,16 +38,18 @@ func (c *check) cluster() {
 	case c.predatesTiering():
 		overrides := slices.DeleteFunc(TieredKeys(), func(key string) bool { return !c.Own[key] })
 		c.errorf("Kafka version does not support tiered storage", overrides,
-			"tiered storage requires Kafka 3.6 or later, and this cluster runs %s. Remove the tiered storage "+
-				"settings, or upgrade the cluster.\nFor 2.8.2.tiered on Amazon MSK, set platform = \"msk\".", c.Version)
+			"cannot use tiered storage, which requires Kafka 3.6 or later: this cluster runs %s. Remove the tiered "+
+				"storage settings, or upgrade the cluster.\nFor 2.8.2.tiered on Amazon MSK, set platform = \"msk\".",
+			c.Version)
 	case !c.tiered():
 	case c.System == SupportOff:
-		c.errorf("Cluster has no tiered storage", TieredKeys(),
-			"this cluster has tiered storage switched off (remote.log.storage.system.enable = false). "+
-				"Leave %s out, or switch it on for all brokers and controllers first.", RemoteStorageEnable)
+		c.errorf("Tiered storage is disabled on the cluster", TieredKeys(),
+			"cannot use tiered storage, because the cluster has remote.log.storage.system.enable = false. Remove %s, "+
+				"or first enable tiered storage on all brokers and controllers.", RemoteStorageEnable)
 	case c.System == SupportUnknown && !c.wasTiered():
-		c.warnf("Could not check whether the cluster has tiered storage", keys{RemoteStorageEnable},
-			"remote.log.storage.system.enable could not be read. If it is false, apply will fail. %s",
+		c.warnf("Tiered storage support cannot be checked", keys{RemoteStorageEnable},
+			"enables tiered storage, but the provider cannot read remote.log.storage.system.enable. If that is "+
+				"false, the apply will fail. %s",
 			c.Login.Grant(problem.Cluster, "DescribeConfigs"))
 	}
 }
@@ -70,15 +72,15 @@ func (c *check) cleanupPolicy() {
 	case !ok || !c.tiered():
 	case policy.Compact:
 		c.errorf("Tiered topic cannot be compacted", about,
-			"%s does not work with tiered storage. Set cleanup.policy to delete, or leave %s out.",
+			"has %s, but tiered storage does not support compaction. Set cleanup.policy to delete, or remove %s.",
 			c.value(CleanupPolicy), RemoteStorageEnable)
 	case policy.Delete:
 	case c.Version == Version{4, 1}:
-		c.errorf(emptyPolicy, about, "Kafka 4.1 refuses %s on a tiered topic. Set cleanup.policy to delete.",
+		c.errorf(emptyPolicy, about, "has %s, which Kafka 4.1 rejects on a tiered topic. Set cleanup.policy to delete.",
 			c.value(CleanupPolicy))
 	default:
 		c.warnf(emptyPolicy, about,
-			"with %s, Kafka still deletes data after %s and beyond %s. Set cleanup.policy to delete.",
+			"has %s, but Kafka still enforces %s and %s on a tiered topic. Set cleanup.policy to delete.",
 			c.value(CleanupPolicy), RetentionMs, RetentionBytes)
 	}
 }
@@ -92,8 +94,8 @@ func (c *check) newKeys() {
 		case !c.Own[key] || c.Unknown[key] || !c.lacks(since) || c.predatesTiering():
 		case key == RemoteLogDeleteOnDisable && !c.MSK && c.wasTiered() && c.untiered():
 		default:
-			c.errorf("Tiered setting is too new for this cluster", keys{key},
-				"%s needs Kafka %s, with KRaft. Leave it out.", key, since)
+			c.errorf("Tiered storage setting requires a newer Kafka version", keys{key},
+				"sets %s, which requires Kafka %s or later in KRaft mode. Remove the setting.", key, since)
 		}
 	}
 }
@@ -117,31 +119,32 @@ func (c *check) amazonMSK() {
 	before, had := c.Before[CleanupPolicy]
 	policy, known := c.policy()
 	if c.wasTiered() && had && known && !policy.Compact && !Equal(CleanupPolicy, before, c.After[CleanupPolicy]) {
-		c.warnf("Cleanup policy of a tiered topic is fixed on Amazon MSK", keys{CleanupPolicy},
-			"Amazon MSK does not change the cleanup.policy of a tiered topic. Set cleanup.policy to %s again.", before)
+		c.warnf("cleanup.policy of a tiered topic cannot change on Amazon MSK", keys{CleanupPolicy},
+			"is tiered, so Amazon MSK does not allow changing its cleanup policy. Set cleanup.policy to %s again.",
+			before)
 	}
 	if !c.tiered() {
 		return
 	}
 	if c.WasDisabled && !c.wasTiered() {
-		c.warnf("Tiered storage stays off on Amazon MSK", keys{RemoteStorageEnable},
-			"tiered storage was switched off on this topic before (it has %s), and Amazon MSK never switches it on "+
-				"again. Create a topic with another name and move the clients there.", MSKDisablePolicy)
+		c.warnf("Tiered storage cannot be re-enabled on Amazon MSK", keys{RemoteStorageEnable},
+			"had tiered storage disabled (it has %s), and Amazon MSK does not allow enabling it again. Create a "+
+				"topic with a different name and migrate the clients to it.", MSKDisablePolicy)
 	}
 	for _, rule := range []struct{ key, title string }{
-		{SegmentBytes, "Segment is too small for Amazon MSK"},
-		{SegmentMs, "Segment is too short for Amazon MSK"},
-		{RetentionMs, "Total retention is too short for Amazon MSK"},
+		{SegmentBytes, "segment.bytes is too small for Amazon MSK"},
+		{SegmentMs, "segment.ms is too short for Amazon MSK"},
+		{RetentionMs, "retention.ms is too short for Amazon MSK"},
 	} {
 		if n, ok := c.number(rule.key); ok && n >= 0 && n < leastOnMSK[rule.key] {
 			c.warnf(rule.title, keys{rule.key, RemoteStorageEnable},
-				"%s is too low for a tiered topic on Amazon MSK.%s",
+				"has %s, which is below Amazon MSK's minimum for tiered topics.%s",
 				c.value(rule.key), c.offer(rule.key, "at least ", leastOnMSK[rule.key]))
 		}
 	}
 	if n, ok := c.number(RetentionMs); !c.Own[RetentionMs] && ok && (n < 0 || n >= leastOnMSK[RetentionMs]) {
-		c.warnf("Tiered topic must set retention.ms itself on Amazon MSK", keys{RetentionMs, RemoteStorageEnable},
-			"a tiered topic on Amazon MSK cannot inherit %s.%s", c.value(RetentionMs), c.offer(RetentionMs, "", n))
+		c.warnf("Tiered topic requires an explicit retention.ms on Amazon MSK", keys{RetentionMs, RemoteStorageEnable},
+			"is tiered, so on Amazon MSK it cannot inherit %s.%s", c.value(RetentionMs), c.offer(RetentionMs, "", n))
 	}
 }
 
@@ -153,9 +156,10 @@ func (c *check) localRetention() {
 		if !ok || !c.tiered() || c.stopped() || total < 0 || local == followTotal || local != noLimit && local <= most {
 			continue
 		}
-		severity, title, is := problem.Error, "Local retention is longer than the total", "is "+d.longer+" than"
+		severity, title, is := problem.Error, "Local retention exceeds the total retention", "is "+d.longer+" than"
 		if local == total { // as Kafka allows
-			severity, title, is = problem.Warning, "Local retention must be shorter than the total", "must be less than"
+			severity, title, is = problem.Warning, "Local retention must be less than the total retention",
+				"on Amazon MSK must be less than"
 		}
 		both := ""
 		if c.Changed[d.total] && !c.Changed[d.local] { // local retention may be another resource's
@@ -163,7 +167,7 @@ func (c *check) localRetention() {
 				d.local)
 		}
 		c.add(severity, title, keys{d.local, d.total, RemoteStorageEnable, RemoteLogCopyDisable},
-			fmt.Sprintf("%s %s %s. Set %s to at most %s, or raise %s.%s",
+			fmt.Sprintf("has %s, which %s %s. Set %s to at most %s, or raise %s.%s",
 				c.value(d.local), is, c.value(d.total), d.local, amount(d.local, most), d.total, both))
 	}
 }
@@ -189,10 +193,10 @@ func (c *check) copyDisabled() {
 	for _, d := range dimensions {
 		local, total, ok := c.numbers(d.local, d.total)
 		if ok && local != followTotal && local != total {
-			c.errorf("Local retention must be the total while copying is disabled",
+			c.errorf("Local retention must equal the total retention when copying is disabled",
 				keys{d.local, RemoteLogCopyDisable, d.total, RemoteStorageEnable},
-				"%s does not work with %s = true: without copies, brokers have to keep new data for the whole of %s. "+
-					"Set %s to -2.",
+				"has %s and %s = true. When copying is disabled, the brokers must keep new data for the full %s. Set "+
+					"%s to -2.",
 				c.value(d.local), RemoteLogCopyDisable, d.total, d.local)
 		}
 	}
@@ -204,8 +208,8 @@ func (c *check) copyLag() {
 		lag, ok := c.number(d.lag)
 		limit, okLimit := c.localLimit(d)
 		if c.tiered() && !c.Version.Before(4, 4) && ok && okLimit && limit >= 0 && lag > limit {
-			c.errorf("Copy lag is longer than local retention", keys{d.lag, d.local, d.total, RemoteStorageEnable},
-				"%s exceeds the local retention.%s", c.value(d.lag), c.offer(d.lag, "at most ", limit))
+			c.errorf("Remote copy lag exceeds the local retention", keys{d.lag, d.local, d.total, RemoteStorageEnable},
+				"has %s, which exceeds its local retention.%s", c.value(d.lag), c.offer(d.lag, "at most ", limit))
 		}
 	}
 }
@@ -235,28 +239,31 @@ func (c *check) switchedOff() {
 	}
 	about := keys{RemoteStorageEnable}
 	const (
-		readOnly = "To stop copying and keep the data until it expires, leave tiered storage on, " +
-			"leave out its local limits and set \"remote.log.copy.disable\" = \"true\"."
-		unmanage = "To stop managing tiered storage here without changing it, leave its settings out of config, " +
-			"or use a removed block with destroy = false for the kafkastorage_topic_tiered_storage."
+		readOnly = "To stop copying and keep the data until it expires, keep tiered storage enabled, remove the " +
+			"local retention and set \"remote.log.copy.disable\" = \"true\"."
+		unmanage = "To stop managing tiered storage without changing it, remove its settings from config, or replace " +
+			"the kafkastorage_topic_tiered_storage with a removed block that has destroy = false."
 	)
 	consent := "delete_remote_data_on_disable = true"
 	if c.Own[RemoteLogDeleteOnDisable] && !c.After.IsTrue(RemoteLogDeleteOnDisable) {
-		consent += " and leave out " + RemoteLogDeleteOnDisable
+		consent += " and remove " + RemoteLogDeleteOnDisable
 	}
 	switch old := c.lacks(Version{3, 9}); {
 	case old && !c.MSK:
-		c.errorf("This version of Kafka cannot switch tiered storage off", about,
-			"this cluster would leave the remote data behind, unreadable. Keep tiered storage on until it runs Kafka "+
-				"3.9, with KRaft.\n%s", unmanage)
+		c.errorf("Kafka version does not support disabling tiered storage", about,
+			"would leave unreadable data behind in the remote tier. Keep tiered storage enabled until the cluster "+
+				"runs Kafka 3.9 or later in KRaft mode.\n%s", unmanage)
 	case c.MayDelete: // package plan warns, with the amount
 	default:
-		ways := []string{"To do that, set " + consent + ". Before a destroy, apply that first.", readOnly, unmanage}
+		ways := []string{
+			"To accept the loss, set " + consent + ". Before a destroy, apply that first.",
+			readOnly, unmanage,
+		}
 		if old {
 			ways = slices.Delete(ways, 1, 2)
 		}
-		c.errorf("Switching tiered storage off deletes remote data", about,
-			"switching tiered storage off deletes %s.\n%s", c.onlyRemote(), strings.Join(ways, "\n"))
+		c.errorf("Disabling tiered storage deletes remote data", about,
+			"loses %s if tiered storage is disabled.\n%s", c.onlyRemote(), strings.Join(ways, "\n"))
 	}
 }
 
@@ -277,7 +284,7 @@ func (c *check) onlyRemote() string {
 		}
 	}
 	if len(lost) == 0 {
-		return "all data that only the remote tier holds"
+		return "all data that is only in the remote tier"
 	}
 	return "all data " + strings.Join(lost, " or ")
 }

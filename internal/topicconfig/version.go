@@ -35,7 +35,7 @@ func ParseVersion(text string) (Version, error) {
 
 // notAVersion words a text that is no version.
 func notAVersion(text string) error {
-	return fmt.Errorf("%q is not a version of Kafka: write major and minor number, such as 4.1", text)
+	return fmt.Errorf("%q is not a valid Kafka version: use a major and a minor number, such as 4.1", text)
 }
 
 // Known says that the version is known.

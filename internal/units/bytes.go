@@ -41,8 +41,8 @@ var (
 func ParseBytes(text string) (int64, error) {
 	trimmed := strings.TrimSpace(text)
 	if trimmed == "" {
-		return 0, errors.New("is empty: write a number of bytes, such as 1073741824, or one with an IEC unit, such " +
-			"as 1GiB")
+		return 0, errors.New("the size is empty: use a number of bytes, such as 1073741824, or a number with an IEC " +
+			"unit, such as 1GiB")
 	}
 	digits := strings.IndexFunc(trimmed, func(r rune) bool { return (r < '0' || r > '9') && r != '.' })
 	if digits < 0 {
@@ -50,7 +50,7 @@ func ParseBytes(text string) (int64, error) {
 	}
 	number, suffix := trimmed[:digits], strings.TrimSpace(trimmed[digits:])
 	if number == "" {
-		return 0, fmt.Errorf("%q is not a number of bytes: it must begin with a digit and may not be negative", text)
+		return 0, fmt.Errorf("%q is not a valid size: it must start with a digit and cannot be negative", text)
 	}
 	shift, err := parseUnit(suffix)
 	if err != nil {
@@ -63,15 +63,15 @@ func ParseBytes(text string) (int64, error) {
 func scale(text, number string, shift uint) (int64, error) {
 	whole, fraction, pointed := strings.Cut(number, ".")
 	if whole == "" || (pointed && fraction == "") || strings.Contains(fraction, ".") {
-		return 0, fmt.Errorf("%q is not a number of bytes: write digits, at most one point between them, and a unit",
+		return 0, fmt.Errorf("%q is not a valid size: use a decimal number and an optional unit, such as 1.5GiB",
 			text)
 	}
 	if len(number) > 60 {
-		return 0, fmt.Errorf("%q has too many digits for a number of bytes", text)
+		return 0, fmt.Errorf("%q is not a valid size: it has too many digits", text)
 	}
 	mantissa, ok := new(big.Int).SetString(whole+fraction, 10)
 	if !ok {
-		return 0, fmt.Errorf("%q is not a number of bytes", text)
+		return 0, fmt.Errorf("%q is not a valid size", text)
 	}
 	mantissa.Lsh(mantissa, shift)
 	divisor := new(big.Int).Exp(ten, big.NewInt(int64(len(fraction))), nil)
@@ -80,7 +80,7 @@ func scale(text, number string, shift uint) (int64, error) {
 		return 0, fmt.Errorf("%q is not a whole number of bytes", text)
 	}
 	if bytes.Cmp(maxInt64) > 0 {
-		return 0, fmt.Errorf("%q is more than 9223372036854775807 bytes, the most that Kafka can count", text)
+		return 0, fmt.Errorf("%q exceeds Kafka's maximum of 9223372036854775807 bytes", text)
 	}
 	return bytes.Int64(), nil
 }
@@ -97,11 +97,11 @@ func parseUnit(suffix string) (uint, error) {
 			return u.shift, nil
 		}
 		if strings.EqualFold(suffix, initial) || strings.EqualFold(suffix, initial+"B") {
-			return 0, fmt.Errorf("unit %q is read as a power of 1000 by some programs and of 1024 by others: write "+
-				"%s for 1024-based units, or the plain number of bytes", suffix, u.name)
+			return 0, fmt.Errorf("unit %q is ambiguous, because it can mean a power of 1000 or of 1024: use %s for a "+
+				"power of 1024, or a plain number of bytes", suffix, u.name)
 		}
 	}
-	return 0, fmt.Errorf("unit %q is not known: use B, KiB, MiB, GiB, TiB, PiB or EiB", suffix)
+	return 0, fmt.Errorf("unknown unit %q: use B, KiB, MiB, GiB, TiB, PiB or EiB", suffix)
 }
 
 // FormatBytes prints n exactly, in the largest IEC unit that needs no more than

@@ -39,8 +39,8 @@ func TestParseBytes_RefusesWithAHint(t *testing.T) {
 	for text, hint := range map[string]string{
 		"": "empty", "   ": "empty", "10GB": "GiB", "10G": "GiB", "10M": "MiB", "1kb": "KiB",
 		"-1": "negative", "-1GiB": "negative", "GiB": "digit", "1.1KiB": "whole number", "0.1": "whole number",
-		"8EiB": "9223372036854775807", "9223372036854775808": "9223372036854775807", "1e3": "not known",
-		"1.2.3": "at most one point", "1.GiB": "digits", ".5GiB": "digits", "10 parsecs": "not known",
+		"8EiB": "9223372036854775807", "9223372036854775808": "9223372036854775807", "1e3": "unknown unit",
+		"1.2.3": "decimal number", "1.GiB": "decimal number", ".5GiB": "decimal number", "10 parsecs": "unknown unit",
 		strings.Repeat("9", 100): "too many digits",
 	} {
 		got, err := units.ParseBytes(text)

@@ -97,6 +97,6 @@ func ParseMs(text string) (int64, error) {
 
 // notASpan words a text that is no span of time.
 func notASpan(text string) error {
-	return fmt.Errorf("%q is no span of time: write whole milliseconds, or whole numbers with w, d, h, min, s or ms, "+
-		"such as 7d or 1d 12h", text)
+	return fmt.Errorf("%q is not a valid duration: use plain milliseconds, or whole numbers with the units w, d, h, "+
+		"min, s or ms, such as 7d or 1d 12h", text)
 }

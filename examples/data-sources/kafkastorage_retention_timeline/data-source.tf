@@ -3,7 +3,7 @@ data "kafkastorage_retention_timeline" "orders" {
   topic = "orders.created"
 }
 
-# Such as "Kept for 3 d, but up to 10 d, because a segment stays open for 7 d; segment.ms = 86400000 makes it 4 d."
+# Such as "Kept for 3 d, but up to 10 d, because a segment stays active for 7 d; segment.ms = 86400000 reduces that to 4 d."
 output "why_orders_are_still_there" {
   value = data.kafkastorage_retention_timeline.orders.summary
 }

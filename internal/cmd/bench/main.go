@@ -28,10 +28,10 @@ import (
 
 var (
 	topics      = flag.Int("topics", 1000, "number of topics, each with 3 partitions and 3 replicas")
-	rounds      = flag.Int("rounds", 1, "how often to measure; the round with the median time is printed")
-	parallelism = flag.Int("parallelism", 10, "Terraform's option of that name")
+	rounds      = flag.Int("rounds", 1, "number of rounds; the one with the median time is printed")
+	parallelism = flag.Int("parallelism", 10, "value of Terraform's -parallelism option")
 	delay       = flag.Duration("delay", 0, "network delay of the fake cluster, such as 20ms")
-	real        = flag.Bool("real", false, "start three real brokers, which takes Java and Maven")
+	real        = flag.Bool("real", false, "start three real brokers; requires Java and Maven")
 )
 
 // phases are the commands that are measured, in order.

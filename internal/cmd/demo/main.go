@@ -61,16 +61,16 @@ func run(ctx context.Context, root string, out io.Writer) error {
 	fmt.Fprintf(out, `An IBM Event Streams instance of 2 TiB has %d topics of %d teams. Topics may reserve 90 %% of it.
 Another team plans three more, with the configuration in examples/quickstart.
 
-1. The plan is refused, before anything is changed
+1. The plan is rejected before anything is changed
 
 `, 14*teams, teams)
 	stdout, stderr, code, err := w.Terraform(ctx, "plan", "-no-color", "-input=false")
 	if err != nil || code != 1 {
-		return fmt.Errorf("terraform plan should be refused, and ended with %d: %w\n%s%s", code, err, stdout, stderr)
+		return fmt.Errorf("terraform plan should fail, but exited with %d: %w\n%s%s", code, err, stdout, stderr)
 	}
 	quote(out, "terraform plan", stderr)
 
-	fmt.Fprint(out, "2. With the size that the error offers, the plan passes\n\n")
+	fmt.Fprint(out, "2. With the size that the error suggests, the plan passes\n\n")
 	if err := correct(filepath.Join(w.Dir, "main.tf"), stderr, out); err != nil {
 		return err
 	}
@@ -115,7 +115,7 @@ var (
 func correct(file, refusal string, out io.Writer) error {
 	topic, offered := refusedTopic.FindStringSubmatch(refusal), offeredSize.FindStringSubmatch(refusal)
 	if topic == nil || offered == nil {
-		return errors.New("the error names no topic or no size that would fit")
+		return errors.New("the error does not name a topic and a size that fits")
 	}
 	content, err := os.ReadFile(file)
 	if err != nil {
@@ -143,7 +143,7 @@ func show(
 ) error {
 	stdout, stderr, code, err := w.Terraform(ctx, command, "-no-color", "-input=false", plan)
 	if err != nil || code != 0 {
-		return fmt.Errorf("terraform %s ended with %d: %w\n%s%s", command, code, err, stdout, stderr)
+		return fmt.Errorf("terraform %s exited with %d: %w\n%s%s", command, code, err, stdout, stderr)
 	}
 	quote(out, "terraform "+command+" "+plan, strings.Join(lines.FindAllString(stdout, -1), "\n"))
 	return nil

@@ -55,8 +55,8 @@ path { fill: none; stroke: #768390; stroke-width: 2 }
 .middle { text-anchor: middle }
 </style>
 <text x="10" y="18" style="font-size: 15px">%[3]s</text>
-<rect class="open" x="100" y="32" width="12" height="12"/><text x="118" y="43">segment is being written</text>
-<rect class="closed" x="300" y="32" width="12" height="12"/><text x="318" y="43">segment is closed</text>
+<rect class="open" x="100" y="32" width="12" height="12"/><text x="118" y="43">active segment</text>
+<rect class="closed" x="300" y="32" width="12" height="12"/><text x="318" y="43">rolled segment</text>
 `
 
 // row is what happens to the first segment in one tier, and the setting that limits it.
@@ -102,7 +102,7 @@ func draw(s retention.Scenario, settings topicconfig.Settings) string {
 			x(ms), top-14, r.setting, units.ReadableMs(ms))
 		fmt.Fprintf(&svg, `<path d="M%d %dV%d"/><path class="set" d="M%[1]d %[3]dv22"/>`+"\n", x(ms), top-10, y)
 		fmt.Fprintf(&svg, `<path class="gone" d="M%d %dl12 12m0 -12l-12 12"/>`, gone+6, y+5)
-		fmt.Fprintf(&svg, `<text x="%d" y="%d">first message is deleted</text>`+"\n", gone+26, y+16)
+		fmt.Fprintf(&svg, `<text x="%d" y="%d">first record is deleted</text>`+"\n", gone+26, y+16)
 	}
 	fmt.Fprintf(&svg, `<path d="M%d %dH%d"/>`+"\n", left, bottom, right)
 	for day := range days + 1 {
