@@ -111,7 +111,8 @@ func TestClientQuota_UnsupportedByTheCluster(t *testing.T) {
 // An import includes all rates of the entity, and accepts the IDs of kafka_quota.
 func TestClientQuota_Import(t *testing.T) {
 	t.Parallel()
-	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
+	fake, w := onFake(t)
+	var resources, imports string
 	for id, entity := range map[string]string{
 		"orders|user":            `user = "orders"`,
 		"entity-default|user":    `user = "<default>"`,
@@ -125,12 +126,14 @@ func TestClientQuota_Import(t *testing.T) {
 		if entity[:2] == "ip" {
 			rates = "\n  connection_creation_rate = 1"
 		}
-		w.ApplyConfig(clientQuota("a", entity+rates))
-		w.MustRun(tftest.Success, "state", "rm", "kafkastorage_client_quota.a")
-		w.MustRun(tftest.Success, "import", "-no-color", "kafkastorage_client_quota.a", id)
-		w.Plan(tftest.NoChanges)
+		label := fmt.Sprintf("q%x", id)
+		resources += clientQuota(label, entity+rates)
+		imports += fmt.Sprintf("import {\n  to = kafkastorage_client_quota.%s\n  id = %q\n}\n", label, id)
 	}
-	w.MustRun(tftest.Success, "state", "rm", "kafkastorage_client_quota.a")
+	tftest.WithProvider(t, plainKafka(fake)).ApplyConfig(resources)
+	w.ExpectPlan(resources+imports, "7 to import, 0 to add, 0 to change, 0 to destroy")
+
+	w.Write(userQuota("a", "orders", 1, ""))
 	w.MustRun(tftest.Failure, "import", "-no-color", "kafkastorage_client_quota.a", "orders").
 		Contains(t, "Invalid import ID")
 }

@@ -64,13 +64,12 @@ func TestScramCredential_ChangesInPlace(t *testing.T) {
 		{user("a", "billing", "256", "iterations = 4096\n  password = \"third\""), false},
 		{user("a", "billing", "256", "iterations = 8192\n  password = \"third\""), false},
 	} {
-		w.Write(test.configuration)
-		plan := w.Plan(tftest.Changes)
+		plan := w.ApplyConfig(test.configuration)
 		plan.Contains(t, "0 to add, 1 to change, 0 to destroy")
 		if got := plan.Count(titleSendsPassword) > 0; got != test.warns {
 			t.Errorf("warns %t:\n%s", got, plan.Text)
 		}
-		w.Converge(test.configuration)
+		w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	}
 	w.Write(user("a", "billing", "256", "iterations = 8192\n  password_wo = \"third\""))
 	w.Plan(tftest.Changes).Omits(t, titleSendsPassword)
