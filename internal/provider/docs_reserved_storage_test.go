@@ -1,0 +1,51 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+const reservedStorageExamples = root + "examples/data-sources/kafkastorage_reserved_storage/"
+
+func TestDocs_ModuleRequiresHeadroom(t *testing.T) {
+	t.Parallel()
+	// 6 partitions × 3 replicas, each with 1 GiB of data, an active segment of 1 GiB and four indexes of 10 MiB.
+	const needed = 18*(2<<30+40<<20) + 50<<30
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40})
+
+	w := tftest.WithProvider(t, `module "team" { source = "./team" }`)
+	if err := os.Mkdir(filepath.Join(w.Dir, "team"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	w.WriteFiles(map[string]string{"team/main.tf": readText(reservedStorageExamples + "data-source_module.tf")})
+	w.Write(withQuota(fake, "kafka", needed, "limit_percent = 100") +
+		`output "headroom" { value = module.team.headroom_bytes }`)
+	w.MustRun(tftest.Success, "get")
+	w.Plan(tftest.Changes).Contains(t, "headroom = 53687091200")
+
+	w.Write(withQuota(fake, "kafka", needed-1, "limit_percent = 100"))
+	w.Plan(tftest.Failure).Contains(t, "Leave 50 GiB for other teams")
+}
+
+func TestDocs_NewClusterIsCheckedBeforeAnyTopicIsCreated(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	example := readText(reservedStorageExamples + "data-source_new_cluster.tf")
+	const tooLarge = `large = { partitions = 600, config = { "retention.bytes" = 1073741824 } }`
+	w := tftest.NewWorkspace(t, "")
+
+	writeExample(w, fake, strings.Replace(example, "invoices =", tooLarge+"\ninvoices =", 1))
+	w.Apply(tftest.Failure).Contains(t, "will be read during apply", "Error: "+titleLimit)
+	if fake.Has("invoices") || fake.Has("large") {
+		t.Error("a topic was created before the check")
+	}
+}
