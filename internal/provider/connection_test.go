@@ -20,16 +20,17 @@ import (
 // ignore discards a client's requests and never responds.
 func ignore(conn net.Conn) { _, _ = io.Copy(io.Discard, conn) }
 
-// closedPort returns a loopback address with no listener.
+// closedPort returns a loopback address with no listener. It is the client end of an open connection, so that a
+// parallel test cannot start a cluster on the same port.
 func closedPort(t *testing.T) string {
 	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	conn, err := net.Dial("tcp", kafkatest.Serve(t, ignore))
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = listener.Close() }()
+	t.Cleanup(func() { _ = conn.Close() })
 
-	return listener.Addr().String()
+	return conn.LocalAddr().String()
 }
 
 // advertisesElsewhere starts a bootstrap server whose broker advertises an unresolvable host name.
