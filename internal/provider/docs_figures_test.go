@@ -146,7 +146,12 @@ func TestDocs_ListMessages(t *testing.T) {
 func TestDocs_SharedVariables(t *testing.T) {
 	t.Parallel()
 	for _, row := range tableRows(t, docs("guides/migrating.md"), "| `Mongey/kafka` |") {
-		own := strings.ToUpper(strings.ReplaceAll(strings.Trim(row[1], "`"), ".", "_"))
+		if row[2] == "" || strings.HasPrefix(row[2], "`AWS_") && row[2] != "`AWS_ROLE_ARN`" {
+			continue // the AWS SDK reads its other variables itself
+		}
+
+		argument := strings.Split(row[1], "`")[1]
+		own := strings.ToUpper(strings.ReplaceAll(argument, ".", "_"))
 		if both := "`KAFKASTORAGE_" + own + "` or " + row[2]; !strings.Contains(docs("index.md"), both) {
 			t.Errorf("the provider's page does not say %s", both)
 		}
