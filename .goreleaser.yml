@@ -1,4 +1,4 @@
-# A release as the registry reads it. internal/release_test.go keeps the names.
+# Builds a release in the format that the Terraform Registry expects. internal/release_test.go checks the file names.
 version: 2
 project_name: terraform-provider-kafkastorage
 
@@ -37,7 +37,7 @@ archives:
     files:
       - LICENSE
 
-# The modules in the provider, with their licences.
+# Lists the provider's dependencies and their licenses.
 sboms:
   - id: sbom
     artifacts: any
@@ -47,8 +47,8 @@ sboms:
     args: [run, github.com/CycloneDX/cyclonedx-gomod/cmd/cyclonedx-gomod@v1.10.0,
            app, -json, -licenses, -output, $document, ..]
 
-# The registry refuses a version whose SHA256SUMS lists an SBOM (github.com/openai/terraform-provider-openai/pull/98) or
-# lacks the manifest. That has to be named here for its line, and under `release` for the upload.
+# The Registry rejects a version whose SHA256SUMS lists an SBOM (github.com/openai/terraform-provider-openai/pull/98) or
+# lacks the manifest. The manifest must be listed here for its checksum, and under `release` for the upload.
 checksum:
   ids: [provider]
   name_template: '{{ .ProjectName }}_{{ .Version }}_SHA256SUMS'

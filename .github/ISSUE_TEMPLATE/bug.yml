@@ -1,29 +1,29 @@
 name: Bug
-description: Something fails, is slow, or is not what the documentation says
+description: Something fails, is slow, or does not match the documentation
 labels: [bug]
 body:
   - type: markdown
     attributes:
-      value: Report vulnerabilities in private, as SECURITY.md says.
+      value: Report vulnerabilities privately, as described in SECURITY.md.
   - type: input
     id: versions
     attributes:
       label: Versions
-      description: Of the provider, of Terraform or OpenTofu (`terraform version`), and of Kafka or the name of the service
+      description: The output of `terraform version` or `tofu version`, and the Kafka version or hosted service
     validations:
       required: true
   - type: textarea
     id: what
     attributes:
       label: What happened, and what did you expect?
-      description: With the whole message
+      description: Include the complete error or warning
     validations:
       required: true
   - type: textarea
     id: configuration
     attributes:
       label: Configuration
-      description: The provider block and one resource are mostly enough
+      description: The provider block and one resource are usually enough
       render: terraform
     validations:
       required: true
@@ -33,7 +33,7 @@ body:
       label: Log
       description: |
         Run `TF_LOG_PROVIDER=DEBUG TF_LOG_PATH=terraform.log terraform plan` (or `apply`), and paste what
-        `grep '@module=kafkastorage' terraform.log` prints. It has no secrets, but names of topics and brokers.
+        `grep '@module=kafkastorage' terraform.log` prints. It contains topic and broker names, but no secrets.
       render: text
     validations:
       required: true

@@ -1,5 +1,5 @@
 name: Feature
-description: Something is missing, takes too many steps, or has no answer in the documentation
+description: Something is missing, takes too many steps, or is not documented
 labels: [enhancement]
 body:
   - type: textarea
@@ -12,11 +12,11 @@ body:
   - type: textarea
     id: configuration
     attributes:
-      label: What would you like to write?
-      description: A configuration or command as it could look
+      label: Proposed configuration
+      description: An example of the configuration or command that you would like to use
       render: terraform
   - type: input
     id: cluster
     attributes:
       label: Cluster
-      description: The version of Kafka or the name of the service, and about how many topics it has
+      description: The Kafka version or hosted service, and the approximate number of topics

@@ -1,3 +1,3 @@
-# What the topics of each team may reserve on the brokers' disks, replicas included, in GiB.
+# Each team's budget of reserved storage in GiB, including replicas.
 orders: 600GiB
 payments: 200GiB

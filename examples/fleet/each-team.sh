@@ -11,7 +11,7 @@ for file in teams/*.yaml; do
   "$@" || result=1
 done
 
-# If the file of a team is gone, its topics stay, and nobody manages them.
+# Deleting a team's file would leave its topics unmanaged.
 for TF_WORKSPACE in ${workspaces//\*/}; do
   export TF_WORKSPACE
   [ -e "teams/$TF_WORKSPACE.yaml" ] && continue

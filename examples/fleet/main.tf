@@ -1,4 +1,4 @@
-# Each team has a workspace of its own, so a plan reads and changes the topics of one team only.
+# Each team has its own workspace, so a plan only changes that team's topics.
 
 terraform {
   required_version = ">= 1.8" # for provider functions
@@ -28,7 +28,7 @@ provider "kafkastorage" {
 
   storage_quota {
     topic_prefix = local.prefix
-    # OpenTofu would not let parse_bytes configure its own provider.
+    # OpenTofu cannot call parse_bytes in the configuration of the same provider.
     capacity_bytes = tonumber(trimsuffix(local.budget, "GiB")) * pow(1024, 3)
     limit_percent  = 100
   }
@@ -41,7 +41,7 @@ module "topics" {
   file   = "teams/${local.team}.yaml"
 }
 
-# Topics that exist already are imported, not created.
+# Existing topics are imported, not created.
 data "kafkastorage_topics" "existing" {
   name_prefix = local.prefix
 }
@@ -60,7 +60,7 @@ data "kafkastorage_reserved_storage" "this" {
   lifecycle {
     precondition {
       condition     = alltrue([for size in values(local.budgets) : endswith(size, "GiB")])
-      error_message = "Write each size in budgets.yaml as 500GiB."
+      error_message = "Each size in budgets.yaml must be in GiB, such as 500GiB."
     }
     precondition {
       condition     = local.capacity >= sum([for size in values(local.budgets) : tonumber(trimsuffix(size, "GiB"))])

@@ -32,22 +32,22 @@ locals {
     "billing.invoices" = {
       partitions = 6
       config = {
-        "retention.bytes" = 6442450944 # 6 GiB in each partition
+        "retention.bytes" = 6442450944 # 6 GiB per partition
         "retention.ms"    = 2592000000 # 30 days
       }
     }
     "billing.payments" = {
       partitions = 6
       config = {
-        "retention.bytes" = 6442450944 # 6 GiB in each partition
+        "retention.bytes" = 6442450944 # 6 GiB per partition
         "retention.ms"    = 604800000  # 7 days
       }
     }
     "compliance.audit" = {
       partitions = 6
       config = {
-        "retention.bytes" = 6442450944 # 6 GiB in each partition
-        "retention.ms"    = -1         # for as long as the size allows
+        "retention.bytes" = 6442450944 # 6 GiB per partition
+        "retention.ms"    = -1         # size-based retention only
       }
     }
   }
@@ -61,7 +61,7 @@ resource "kafkastorage_topic" "this" {
   config     = each.value.config
 }
 
-# Use the local here, not kafkastorage_topic.this: Terraform cannot read a data source at plan if it
+# Use the local here, not kafkastorage_topic.this: Terraform cannot read a data source at plan time if it
 # refers to a resource with pending changes.
 data "kafkastorage_reserved_storage" "this" {
   planned_topics = local.topics

@@ -1,12 +1,12 @@
 # These values include the planned topics, so they do not change when you apply.
 
 output "reserved_bytes" {
-  description = "What all topics of the cluster reserve, including those of this configuration."
+  description = "Reserved storage of the whole cluster in bytes, including the topics of this configuration."
   value       = data.kafkastorage_reserved_storage.this.peak_bytes
 }
 
 output "reserved_percent" {
-  description = "The same, in percent of the capacity. The limit is 90."
+  description = "Reserved storage as a percentage of the capacity. The limit is 90."
   value = floor(
     data.kafkastorage_reserved_storage.this.peak_bytes * 10000 /
     data.kafkastorage_reserved_storage.this.capacity_bytes
@@ -14,6 +14,6 @@ output "reserved_percent" {
 }
 
 output "headroom_bytes" {
-  description = "What topics can still reserve."
+  description = "Bytes that topics can still reserve."
   value       = data.kafkastorage_reserved_storage.this.available_bytes
 }

@@ -1,5 +1,5 @@
 variable "bootstrap_servers" {
-  description = "Brokers to connect to first, each as host:port."
+  description = "Bootstrap brokers, each as host:port."
   type        = list(string)
 }
 

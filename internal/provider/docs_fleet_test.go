@@ -130,10 +130,10 @@ func TestDocs_FleetRefusals(t *testing.T) {
 	f.shell(tftest.Success, "rm teams/payments.yaml; terraform init; ./each-team.sh terraform apply")
 	orders := readText(filepath.Join(f.Dir, "teams/orders.yaml"))
 	for _, mistake := range []struct{ old, written, message string }{
-		{"5GiB", "5GB", "orders.created: write the size as 512MiB or 5GiB."},
-		{"5GiB", "5368709120", "orders.created: write the size as 512MiB or 5GiB."},
-		{"7d", "a week", "orders.created: write how long to keep messages as 12h or 3d."},
-		{"7d", "7", "orders.created: write how long to keep messages as 12h or 3d."},
+		{"5GiB", "5GB", "orders.created: size needs a binary unit, as in 512MiB or 5GiB."},
+		{"5GiB", "5368709120", "orders.created: size needs a binary unit, as in 512MiB or 5GiB."},
+		{"7d", "a week", "orders.created: keep must be a duration such as 12h or 3d."},
+		{"7d", "7", "orders.created: keep must be a duration such as 12h or 3d."},
 		{"keep:", "kept:", "orders.created: unknown key kept. Use partitions, "},
 		{"orders.created:", "created: {size: 1GiB}\norders.created:", "created: the name must begin with orders."},
 		{"orders.created:", "orders.created: {}\norders.created:", "orders.created: the file has this topic twice."},

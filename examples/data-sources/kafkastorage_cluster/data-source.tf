@@ -8,7 +8,7 @@ locals {
   }
 }
 
-# Uses the cluster's defaults for what the topic does not set.
+# Uses the cluster's defaults for settings that the topic omits.
 output "would_reserve" {
   value = provider::kafkastorage::reserved_bytes(local.topic, data.kafkastorage_cluster.this)
 }

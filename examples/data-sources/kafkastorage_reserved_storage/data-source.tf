@@ -4,7 +4,7 @@ locals {
       partitions = 12
       config = {
         "retention.ms"    = 259200000  # 3 days
-        "retention.bytes" = 1073741824 # 1 GiB for each partition
+        "retention.bytes" = 1073741824 # 1 GiB per partition
         "segment.bytes"   = 134217728  # 128 MiB
       }
     }
@@ -30,7 +30,7 @@ resource "kafkastorage_topic" "this" {
   config     = each.value.config
 }
 
-# Use the local here too, not kafkastorage_topic.this, so that Terraform reads this at plan.
+# Use the local here too, not kafkastorage_topic.this, so that Terraform reads this at plan time.
 data "kafkastorage_reserved_storage" "this" {
   planned_topics = local.topics
 }

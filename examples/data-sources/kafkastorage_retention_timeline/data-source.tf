@@ -1,14 +1,14 @@
-# A topic that another workspace manages. Its settings are read, and how fast it is written is measured.
+# A topic that another workspace manages. The data source reads its settings and measures its write rate.
 data "kafkastorage_retention_timeline" "orders" {
   topic = "orders.created"
 }
 
-# Such as "Kept for 3 d, but up to 10 d, because a segment stays active for 7 d; segment.ms = 86400000 reduces that to 4 d."
+# Example: "Kept for 3 d, but up to 10 d, because a segment stays active for 7 d; segment.ms = 86400000 reduces that to 4 d."
 output "why_orders_are_still_there" {
   value = data.kafkastorage_retention_timeline.orders.summary
 }
 
-# Null if the first message is never deleted.
+# Null if the first record is never deleted.
 output "first_order_deleted_after" {
   value = try(data.kafkastorage_retention_timeline.orders.first_message_gone.age, null)
 }

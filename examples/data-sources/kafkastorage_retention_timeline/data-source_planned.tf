@@ -1,4 +1,4 @@
-# A check for a topic that does not exist yet: no message gets older than a week.
+# Checks that a planned topic keeps no record for more than a week.
 locals {
   audit = {
     name       = "audit.events"
@@ -20,7 +20,7 @@ resource "kafkastorage_topic" "audit" {
   throughput_bytes_per_second = local.audit.throughput
 }
 
-# Refer to the local, not to the resource, so that Terraform reads this at plan.
+# Refer to the local, not to the resource, so that Terraform reads this at plan time.
 data "kafkastorage_retention_timeline" "audit" {
   topic                       = local.audit.name
   partitions                  = local.audit.partitions

@@ -3,7 +3,7 @@ data "kafkastorage_topic" "orders" {
   name = "orders.created"
 }
 
-# The value in force, and whether the topic sets it itself or inherits it.
+# The effective value, and whether it is an override or inherited.
 output "orders_retention" {
   value = "${data.kafkastorage_topic.orders.settings["retention.ms"].value} ms, from ${data.kafkastorage_topic.orders.settings["retention.ms"].source}"
 }
@@ -17,12 +17,12 @@ output "reserved_by_orders" {
   value = data.kafkastorage_topic.orders.reserved_bytes
 }
 
-# What producers write, measured over the last seven days.
+# The write rate, averaged over the last seven days.
 output "orders_bytes_per_second" {
   value = data.kafkastorage_topic.orders.throughput_bytes_per_second
 }
 
-# The functions take the whole topic, or a variation of it.
+# The functions accept the data source itself, or a modified copy of it.
 data "kafkastorage_cluster" "this" {}
 
 output "orders_with_twice_the_partitions" {

@@ -1,4 +1,4 @@
-# Writes the existing topics of a team as YAML.
+# Exports a team's existing topics as YAML.
 
 terraform {
   required_version = ">= 1.8" # for provider functions
@@ -11,7 +11,7 @@ terraform {
 }
 
 variable "team" {
-  description = "What the names of the topics begin with, without the dot."
+  description = "The team's topic name prefix, without the trailing period."
   type        = string
 }
 
@@ -37,7 +37,7 @@ locals {
         null,
       )
 
-      # All other settings, and those of these two that are -1 or not in whole days.
+      # All other settings, and retention values that size and keep cannot express (-1, or not whole days).
       config = {
         for key, value in coalesce(topic.config, {}) : key => value
         if key == "retention.bytes" ? value < 0 : key == "retention.ms" ? value % local.day != 0 : true

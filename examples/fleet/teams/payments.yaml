@@ -1,4 +1,4 @@
-# size is for each partition, and config takes Kafka's other settings.
+# size is per partition. config accepts any other Kafka topic setting.
 
 payments.accounts:
   partitions: 3

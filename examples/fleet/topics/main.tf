@@ -9,7 +9,7 @@ terraform {
 }
 
 variable "prefix" {
-  description = "What the names of the team's topics begin with."
+  description = "The team's topic name prefix."
   type        = string
 }
 
@@ -27,14 +27,14 @@ locals {
   lines = split("\n", replace(file(var.file), "\r", "\n"))
   names = [for line in local.lines : trim(trimspace(split(":", line)[0]), "\"'") if can(regex("^[^\\s#].*:", line))]
 
-  # A team without topics may leave its file empty, or only with comments. To yamldecode that is an error.
+  # A team without topics may have a file that is empty or only has comments, which yamldecode rejects.
   empty   = alltrue([for line in local.lines : can(regex("^\\s*(#|$)", line))])
   decoded = merge(yamldecode(local.empty ? "{}" : file(var.file)), {})
 
   # A name without settings is a topic with the cluster's defaults.
   entries = { for name, entry in local.decoded : name => try(merge(entry, {}), {}) }
 
-  # In bytes and milliseconds; null if missing or wrong. Without a unit they are wrong: of keep: 7, Kafka would make 7
+  # In bytes and milliseconds; null if missing or invalid. A unit is required: Kafka would read "keep: 7" as 7
   # milliseconds, and delete everything.
   size = {
     for name, entry in local.entries :
@@ -88,8 +88,8 @@ locals {
       can(merge(try(entry.allow_data_loss, {}), {})) && !strcontains(jsonencode(entry), ":null") ? "" :
       "write each setting on a line of its own, as name: value.",
 
-      local.size[name] != null || try(entry.size, null) == null ? "" : "write the size as 512MiB or 5GiB.",
-      local.keep[name] != null || try(entry.keep, null) == null ? "" : "write how long to keep messages as 12h or 3d.",
+      local.size[name] != null || try(entry.size, null) == null ? "" : "size needs a binary unit, as in 512MiB or 5GiB.",
+      local.keep[name] != null || try(entry.keep, null) == null ? "" : "keep must be a duration such as 12h or 3d.",
     ])
   }
 
@@ -122,7 +122,7 @@ resource "kafkastorage_topic" "this" {
   }
 }
 
-# What a user may do with the topics of this team. Other teams can grant rights to the same user.
+# Each user's permissions on this team's topics. Other teams can grant permissions to the same user.
 resource "kafkastorage_access" "this" {
   for_each = setunion(keys(local.write), keys(local.read))
 
@@ -132,14 +132,14 @@ resource "kafkastorage_access" "this" {
     read  = lookup(local.read, each.key, [])
   }
 
-  # The names begin with the team's, so that no other team grants the same right: it would be gone for both as soon as
-  # one of them takes it back.
+  # Group names start with the team name, so that two teams never manage the same ACL. Otherwise both would lose it when
+  # one of them revokes it.
   groups = {
     read = contains(keys(local.read), each.key) ? ["${var.prefix}${each.key}", "${var.prefix}${each.key}.*"] : []
   }
 }
 
 output "planned" {
-  description = "The topics as kafkastorage_reserved_storage takes them."
+  description = "The topics, for the planned_topics of kafkastorage_reserved_storage."
   value       = local.topics
 }

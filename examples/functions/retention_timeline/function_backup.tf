@@ -1,5 +1,5 @@
-# A topic is backed up to an object store. An object may expire there only when the topic has deleted its messages, too:
-# not after retention.ms, but after the age that messages really reach.
+# A topic is backed up to an object store. An object must not expire while its records are still in the topic,
+# so the expiry uses the maximum record age instead of retention.ms.
 locals {
   ledger = provider::kafkastorage::retention_timeline({
     platform                    = "kafka"
@@ -15,7 +15,7 @@ locals {
   expire_days = ceil(local.ledger.worst_message_age.ms / local.day_ms)
 }
 
-# In place of the lifecycle rule of your object store.
+# A placeholder for the lifecycle rule of your object store.
 resource "terraform_data" "expiry_rule" {
   input = {
     prefix      = "backup/ledger/"

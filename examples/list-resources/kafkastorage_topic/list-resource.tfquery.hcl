@@ -7,7 +7,7 @@ list "kafkastorage_topic" "orders" {
   }
 }
 
-# With all attributes, for a generated configuration.
+# Includes all attributes, to generate configuration.
 list "kafkastorage_topic" "payments" {
   provider = kafkastorage
 

@@ -1,4 +1,4 @@
-# Every tiered topic of a team, with all attributes, for a generated configuration.
+# Lists a team's tiered topics with all attributes, to generate configuration.
 list "kafkastorage_topic_tiered_storage" "orders" {
   provider = kafkastorage
 

@@ -5,7 +5,7 @@ resource "kafkastorage_topic" "audit" {
 
   config = {
     "retention.ms"    = 604800000  # 7 days
-    "retention.bytes" = 5368709120 # 5 GiB for each partition
+    "retention.bytes" = 5368709120 # 5 GiB per partition
     "segment.bytes"   = 268435456  # 256 MiB
   }
 }

@@ -1,4 +1,4 @@
-# Only the data on the brokers counts towards the storage limit: 1 GiB for each partition,
+# Only the data on the brokers counts towards the storage limit: 1 GiB per partition,
 # plus segments and indexes.
 resource "kafkastorage_topic" "clicks" {
   name               = "clicks"
@@ -8,7 +8,7 @@ resource "kafkastorage_topic" "clicks" {
   config = {
     "remote.storage.enable" = true
     "local.retention.bytes" = 1073741824  # 1 GiB on the brokers
-    "retention.bytes"       = 53687091200 # 50 GiB in all
+    "retention.bytes"       = 53687091200 # 50 GiB in total
     "segment.bytes"         = 134217728   # 128 MiB
   }
 }

@@ -1,4 +1,4 @@
-# A topic that somebody else manages. The brokers keep one day, and at most 1 GiB of each
+# A topic that is managed elsewhere. The brokers keep one day, and at most 1 GiB of each
 # partition; the remote tier has the rest.
 resource "kafkastorage_topic_tiered_storage" "audit" {
   topic                 = "audit.events"

@@ -1,4 +1,4 @@
-# A topic of the same configuration. Refer to it, so that Terraform plans and applies it first.
+# A topic in the same configuration. Refer to it, so that Terraform plans and applies it first.
 resource "kafkastorage_topic" "clicks" {
   name               = "clicks"
   partitions         = 12
@@ -6,12 +6,12 @@ resource "kafkastorage_topic" "clicks" {
 
   config = {
     "retention.ms"    = 2592000000 # 30 days
-    "retention.bytes" = 5368709120 # 5 GiB for each partition
+    "retention.bytes" = 5368709120 # 5 GiB per partition
     "segment.bytes"   = 134217728  # 128 MiB
   }
 }
 
 resource "kafkastorage_topic_tiered_storage" "clicks" {
   topic                 = kafkastorage_topic.clicks.name
-  local_retention_bytes = 1073741824 # 1 GiB for each partition
+  local_retention_bytes = 1073741824 # 1 GiB per partition
 }
