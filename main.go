@@ -21,7 +21,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/server"
 )
 
-// version is set when a release is linked.
+// version is set by the linker.
 var version = "dev"
 
 func main() {
@@ -41,9 +41,9 @@ func main() {
 	}
 }
 
-// endWithTerraform leaves it to Terraform when the provider ends. Who cancels a job often sends SIGTERM to all of its
-// processes; Terraform then ends the apply in order, and needs the provider for that: what it is creating would be in
-// no state. A provider whose Terraform is gone ends by itself, where the system gives it another parent.
+// endWithTerraform lets Terraform decide when the provider exits. CI systems often cancel a job by sending SIGTERM to
+// all its processes. Terraform then shuts down gracefully, and needs the provider to save resources that are being
+// created. If Terraform dies, the provider exits once the operating system reparents it.
 func endWithTerraform() {
 	signal.Ignore(syscall.SIGTERM)
 	terraform := os.Getppid()
@@ -55,8 +55,8 @@ func endWithTerraform() {
 	}()
 }
 
-// setLogLevel gives all loggers the level that Terraform shows. Without one they format every line at TRACE for nobody,
-// which is about half of a provider's CPU time.
+// setLogLevel sets all loggers to the level that Terraform displays. By default they format every TRACE line even if it
+// is discarded, which takes about half of the provider's CPU time.
 func setLogLevel() {
 	level := cmp.Or(os.Getenv("TF_LOG_PROVIDER"), os.Getenv("TF_LOG"), "OFF")
 	for _, logger := range []string{

@@ -17,10 +17,9 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Arguments of functions are dynamic, so their shape is checked here. Errors name
-// the attribute inside the argument; Terraform names the argument.
+// Terraform does not check the structure of dynamic arguments, so this file does. Errors only name the nested
+// attribute, because Terraform adds the argument's name.
 
-// readClusterArgument reads platform and defaults.
 func readClusterArgument(argument types.Dynamic) (reservation.Platform, topicconfig.Settings, error) {
 	attributes, err := attributesOf("cluster", argument)
 	if err != nil {
@@ -41,7 +40,7 @@ func readClusterArgument(argument types.Dynamic) (reservation.Platform, topiccon
 	return platform, defaults.Over(platform.Defaults()), nil
 }
 
-// readTopicArgument reads a topic; counts that it leaves out come from defaults.
+// readTopicArgument parses a topic, using defaults for omitted values.
 func readTopicArgument(
 	argument types.Dynamic,
 	platform reservation.Platform,
@@ -75,7 +74,7 @@ func readTopicArgument(
 	return topic, err
 }
 
-// countArgument reads a count from the topic, else from the defaults.
+// countArgument returns a count from the topic or, if it is omitted, from the defaults.
 func countArgument(
 	name string,
 	attributes map[string]attr.Value,
@@ -102,8 +101,7 @@ func countArgument(
 	return count, nil
 }
 
-// settingsArgument reads a map of settings, or an object with mixed values. Null
-// elements count as not written.
+// settingsArgument parses a map of settings, or an object with mixed value types. It ignores null elements.
 func settingsArgument(name string, value attr.Value) (topicconfig.Settings, error) {
 	settings := topicconfig.Settings{}
 	if tfvalue.IsNull(value) {
@@ -125,7 +123,6 @@ func settingsArgument(name string, value attr.Value) (topicconfig.Settings, erro
 	return settings, nil
 }
 
-// attributesOf reads an argument as an object.
 func attributesOf(argument string, value types.Dynamic) (map[string]attr.Value, error) {
 	if attributes, ok := elementsOf(value); ok {
 		return attributes, nil
@@ -137,7 +134,7 @@ func attributesOf(argument string, value types.Dynamic) (map[string]attr.Value, 
 	}[argument])
 }
 
-// elementsOf returns what an object or a map holds.
+// elementsOf returns the attributes of an object or the elements of a map.
 func elementsOf(value attr.Value) (map[string]attr.Value, bool) {
 	switch v := value.(type) {
 	case types.Dynamic:
@@ -150,8 +147,7 @@ func elementsOf(value attr.Value) (map[string]attr.Value, bool) {
 	return nil, false
 }
 
-// textOf reads a string, number or boolean as Kafka would be sent it; given is
-// false for what is null or absent.
+// textOf converts a string, number or boolean to a Kafka config value. given is false if it is null or absent.
 func textOf(name string, value attr.Value) (text string, given bool, err error) {
 	if tfvalue.IsNull(value) {
 		return "", false, nil

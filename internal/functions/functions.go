@@ -10,7 +10,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/function"
 )
 
-// functionBase is what all functions share: a name.
+// functionBase implements Metadata for all functions.
 type functionBase struct {
 	name string
 }

@@ -19,8 +19,8 @@ var (
 	_ function.Function = (*reservationFunction)(nil)
 )
 
-// reservationParameters are those of both functions of the rule. They are dynamic
-// because a topic is any object: a local's own, with whatever else it carries.
+// reservationParameters returns the parameters of reserved_bytes and reservation. They are dynamic, so that callers can
+// pass objects with omitted or additional attributes.
 func reservationParameters() []function.Parameter {
 	return []function.Parameter{
 		function.DynamicParameter{
@@ -43,7 +43,6 @@ func newReservedBytesFunction() function.Function {
 	return reservedBytesFunction{functionBase{"reserved_bytes"}}
 }
 
-// Definition describes the function.
 func (reservedBytesFunction) Definition(
 	_ context.Context,
 	_ function.DefinitionRequest,
@@ -58,7 +57,6 @@ func (reservedBytesFunction) Definition(
 	}
 }
 
-// Run computes the reservation.
 func (reservedBytesFunction) Run(ctx context.Context, req function.RunRequest, resp *function.RunResponse) {
 	computed, funcErr := runReservation(ctx, req)
 	if funcErr != nil {
@@ -78,7 +76,6 @@ func newReservationFunction() function.Function {
 	return reservationFunction{functionBase{"reservation"}}
 }
 
-// reservationAttributes are the parts that the function returns.
 var reservationAttributes = map[string]attr.Type{
 	"partitions":          types.Int64Type,
 	"copies":              types.Int64Type,
@@ -93,7 +90,6 @@ var reservationAttributes = map[string]attr.Type{
 	"remote_bytes":        types.Int64Type,
 }
 
-// Definition describes the function.
 func (reservationFunction) Definition(
 	_ context.Context,
 	_ function.DefinitionRequest,
@@ -111,7 +107,6 @@ func (reservationFunction) Definition(
 	}
 }
 
-// Run computes the reservation.
 func (reservationFunction) Run(ctx context.Context, req function.RunRequest, resp *function.RunResponse) {
 	computed, funcErr := runReservation(ctx, req)
 	if funcErr != nil {
@@ -121,8 +116,7 @@ func (reservationFunction) Run(ctx context.Context, req function.RunRequest, res
 	resp.Error = resp.Result.Set(ctx, ReservationParts(computed))
 }
 
-// ReservationParts are the parts of a reservation as Terraform has them; byte
-// counts and segments are null when nothing bounds the topic.
+// ReservationParts converts a reservation to a Terraform object. Sizes and segments are null if it is unbounded.
 func ReservationParts(computed reservation.Reservation) types.Object {
 	bounded := func(n int64) types.Int64 {
 		if computed.Unbounded {
@@ -145,7 +139,6 @@ func ReservationParts(computed reservation.Reservation) types.Object {
 	})
 }
 
-// runReservation reads both arguments and applies the rule.
 func runReservation(ctx context.Context, req function.RunRequest) (reservation.Reservation, *function.FuncError) {
 	var topic, cluster types.Dynamic
 	if funcErr := req.Arguments.Get(ctx, &topic, &cluster); funcErr != nil {

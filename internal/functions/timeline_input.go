@@ -20,12 +20,11 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// The data source and the function read the same inputs here. No clock is read: without a start, a timeline begins in
-// 1970.
+// The data source and the function share this parser. Results must not depend on the current time, so the default start
+// is the Unix epoch.
 
 const apsaraMQ = string(reservation.ApsaraMQ)
 
-// timelinePlatforms are the platforms whose rules a timeline knows.
 var timelinePlatforms = tfvalue.Names(reservation.Platforms())
 
 // TimelineInputs are the inputs that the data source and the function share.
@@ -34,7 +33,7 @@ var TimelineInputs = []string{
 	"tiered_from", "version",
 }
 
-// TimelineError is an input that cannot be used.
+// TimelineError reports an invalid input.
 type TimelineError struct {
 	Input  string
 	reason error
@@ -44,23 +43,23 @@ func (e *TimelineError) Error() string { return fmt.Sprintf("%s: %v", e.Input, e
 
 func (e *TimelineError) Unwrap() error { return e.reason }
 
-// TimelineDefaults are what a timeline starts from where its inputs say nothing.
+// TimelineDefaults supplies the values of omitted inputs.
 type TimelineDefaults struct {
 	Platform        string
-	Settings        topicconfig.Settings // in force on the cluster; nil: the platform's own
+	Settings        topicconfig.Settings // the effective configuration, or nil for the platform's defaults
 	Partitions      int64
-	BytesPerSecond  *int64 // measured; nil: not known
+	BytesPerSecond  *int64 // the measured rate, or nil if unknown
 	Version         topicconfig.Version
 	CheckMs, TaskMs int64
 }
 
-// Timeline is what a timeline is made of. Its moments are told in the time zone of the start.
+// Timeline is a parsed scenario. Its results use the time zone of the start input.
 type Timeline struct {
 	scenario retention.Scenario
 	zone     *time.Location
 }
 
-// timelineReader reads inputs one by one and keeps the first error.
+// timelineReader parses inputs and keeps the first error.
 type timelineReader struct {
 	attributes map[string]attr.Value
 	err        error
@@ -72,7 +71,7 @@ func (r *timelineReader) fail(input string, err error) {
 	}
 }
 
-// ReadTimeline reads the inputs. The error is a [*timelineError].
+// ReadTimeline parses the inputs. The error is a [*TimelineError].
 func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (Timeline, error) {
 	r := &timelineReader{attributes: attributes}
 	for _, name := range slices.Sorted(maps.Keys(attributes)) {
@@ -96,7 +95,7 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 	}
 	if r.given("throughput_bytes_per_second") {
 		s.BytesPerSecond = max(1, r.whole("throughput_bytes_per_second", 0, 1)/partitions)
-	} else if assumed.BytesPerSecond != nil && *assumed.BytesPerSecond > 0 { // 0 tells nothing of what will come
+	} else if assumed.BytesPerSecond != nil && *assumed.BytesPerSecond > 0 { // an idle topic's future rate is unknown
 		s.BytesPerSecond = max(1, *assumed.BytesPerSecond/partitions)
 	}
 	if r.given("stop") {
@@ -125,7 +124,7 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 	return Timeline{s, time.FixedZone("", offset)}, r.err
 }
 
-// rules reads config over the settings that a topic has without it.
+// rules applies the config input to the given settings.
 func (r *timelineReader) rules(settings topicconfig.Settings) retention.Rules {
 	config, err := settingsArgument("config", r.attributes["config"])
 	r.fail("config", err)
@@ -148,7 +147,6 @@ func (r *timelineReader) text(name, fallback string) string {
 	return text
 }
 
-// whole reads a whole number of at least so much.
 func (r *timelineReader) whole(name string, fallback, least int64) int64 {
 	n, err := strconv.ParseInt(r.text(name, fmt.Sprint(fallback)), 10, 64)
 	if err != nil || n < least {

@@ -23,7 +23,7 @@ var (
 	}
 	worstMessageAgeTypes = map[string]attr.Type{"ms": types.Int64Type, "text": types.StringType}
 
-	// TimelineTypes are what the function returns and the data source computes.
+	// TimelineTypes are the types of the function's result and of the data source's computed attributes.
 	TimelineTypes = map[string]attr.Type{
 		"summary":            types.StringType,
 		"first_message_gone": types.ObjectType{AttrTypes: firstMessageGoneTypes},
@@ -80,7 +80,6 @@ func TimelineOutputs(input Timeline) map[string]attr.Value {
 	}
 }
 
-// limitValue is null where there is no limit.
 func limitValue(limit retention.Limit) types.Int64 {
 	if n, bounded := limit.Bounded(); bounded {
 		return types.Int64Value(n)
@@ -88,7 +87,7 @@ func limitValue(limit retention.Limit) types.Int64 {
 	return types.Int64Null()
 }
 
-// moment is null for one that cannot be written, because it is after the year 9999.
+// moment formats a timestamp. It returns null after the year 9999, which RFC 3339 cannot represent.
 func (i Timeline) moment(ms int64) types.String {
 	at := time.UnixMilli(ms).In(i.zone)
 	if at.Year() > 9999 {

@@ -29,7 +29,6 @@ func newParseBytesFunction() function.Function {
 	return parseBytesFunction{functionBase{"parse_bytes"}}
 }
 
-// Definition describes the function.
 func (parseBytesFunction) Definition(
 	_ context.Context,
 	_ function.DefinitionRequest,
@@ -47,12 +46,11 @@ func (parseBytesFunction) Definition(
 	}
 }
 
-// Run reads the text.
 func (parseBytesFunction) Run(ctx context.Context, req function.RunRequest, resp *function.RunResponse) {
 	runParser(ctx, req, resp, units.ParseBytes)
 }
 
-// runParser reads a whole number from the one argument.
+// runParser implements a function that parses one string to an integer.
 func runParser(
 	ctx context.Context,
 	req function.RunRequest,
@@ -77,7 +75,6 @@ func newFormatBytesFunction() function.Function {
 	return formatBytesFunction{functionBase{"format_bytes"}}
 }
 
-// Definition describes the function.
 func (formatBytesFunction) Definition(
 	_ context.Context,
 	_ function.DefinitionRequest,
@@ -104,7 +101,6 @@ func (formatBytesFunction) Definition(
 	}
 }
 
-// Run prints the number.
 func (formatBytesFunction) Run(ctx context.Context, req function.RunRequest, resp *function.RunResponse) {
 	var (
 		bytes int64
@@ -126,7 +122,6 @@ func newSegmentCountFunction() function.Function {
 	return segmentCountFunction{functionBase{"segment_count"}}
 }
 
-// Definition describes the function.
 func (segmentCountFunction) Definition(
 	_ context.Context,
 	_ function.DefinitionRequest,
@@ -152,7 +147,6 @@ func (segmentCountFunction) Definition(
 	}
 }
 
-// Run counts the segments.
 func (segmentCountFunction) Run(ctx context.Context, req function.RunRequest, resp *function.RunResponse) {
 	var retention, segment int64
 	if resp.Error = req.Arguments.Get(ctx, &retention, &segment); resp.Error != nil {
@@ -175,7 +169,6 @@ func newParseDurationFunction() function.Function {
 	return parseDurationFunction{functionBase{"parse_duration_ms"}}
 }
 
-// Definition describes the function.
 func (parseDurationFunction) Definition(
 	_ context.Context,
 	_ function.DefinitionRequest,
@@ -193,7 +186,6 @@ func (parseDurationFunction) Definition(
 	}
 }
 
-// Run reads the text.
 func (parseDurationFunction) Run(ctx context.Context, req function.RunRequest, resp *function.RunResponse) {
 	runParser(ctx, req, resp, units.ParseMs)
 }

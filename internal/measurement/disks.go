@@ -4,13 +4,13 @@
 // Package measurement has the types in which brokers report disks, offsets and consumer groups.
 package measurement
 
-// Disks is what the brokers' log dirs tell. It never changes.
+// Disks is an immutable snapshot of the brokers' log directories.
 type Disks struct {
-	// Brokers are the disks of each broker, by node id; none before Kafka 3.3, which was the first to tell their size.
+	// Brokers has the total disk space by broker ID. It is empty before Kafka 3.3, which added disk sizes.
 	Brokers map[int64]Disk
-	// Topics is what they hold, by name: also topics that the principal may not describe.
+	// Topics has the sizes by topic name, including topics that the principal may not describe.
 	Topics map[string]Stored
-	// Unresponsive are the brokers that have replicas and gave no answer.
+	// Unresponsive are the brokers that have replicas but did not respond.
 	Unresponsive []int64
 	// Dirs are the log directories that are online, and Offline those that have failed.
 	Dirs, Offline []LogDir
@@ -34,25 +34,25 @@ type Partition struct {
 // Disk is the size of a broker's disks, and how much of it is in use.
 type Disk struct{ TotalBytes, UsedBytes int64 }
 
-// Stored is what the disks hold of a topic.
+// Stored is a topic's size on the brokers' disks.
 type Stored struct {
-	// ReplicaBytes is the size of one replica: for each partition that of the largest one, so that a broker which is
-	// down shrinks nothing.
+	// ReplicaBytes is the size of one copy of the topic. It uses the largest replica of each partition, so that an
+	// offline broker does not lower it.
 	ReplicaBytes int64
-	// Replicas is how many replicas a partition has on the brokers that answered.
+	// Replicas is the number of replicas per partition on the brokers that responded.
 	Replicas int64
-	// Partitions are the sizes that ReplicaBytes adds up, by partition; none where no broker with a replica answered.
+	// Partitions has the size of each partition. A partition is missing if none of its brokers responded.
 	Partitions map[int32]int64
 }
 
-// Offsets tell how much of a partition was written when, and where it is.
+// Offsets locates a partition's records in time and in the storage tiers.
 type Offsets struct {
-	// Start is the first record that can be read, LocalStart the first that a broker keeps.
+	// Start is the log start offset, and LocalStart the first offset on the brokers.
 	Start, LocalStart int64
-	// RemoteEnd is where the records end that the remote tier has, End where all do.
+	// RemoteEnd is the end offset of the remote tier, and End that of the whole log.
 	RemoteEnd, End int64
-	// Recent is the first record of the last [RecentMs] or of another time that was asked for, and RecentAgeMs how old
-	// it is.
+	// Recent is the first offset within the last [RecentMs], or within another requested period. RecentAgeMs is the age
+	// of that record.
 	Recent, RecentAgeMs int64
 }
 

@@ -15,7 +15,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// Check holds a change of a topic against every rule that is known before the cluster is asked.
+// Check validates a change against all rules that need no request to the cluster.
 func (c *Cluster) Check(change Change) []problem.Problem {
 	problems := slices.Concat(
 		c.checkName(change),
@@ -80,12 +80,12 @@ func explainUnlisted(problems []problem.Problem, change Change, after State) []p
 	return problems
 }
 
-// checkCounts holds partitions and replicas against what Kafka can do.
+// checkCounts validates the partition count and the replication factor.
 func (c *Cluster) checkCounts(change Change) []problem.Problem {
 	var problems []problem.Problem
 	name, partitions, replicas := change.After.Name, change.After.Partitions, change.After.ReplicationFactor
 	brokers := int64(len(c.BrokerIDs))
-	// Kafka judges new topics itself: it also places replicas on brokers that are restarting, which are not listed.
+	// New topics are left to Kafka, which also places replicas on restarting brokers that metadata omits.
 	if change.Before != nil && change.changesReplicas() && brokers > 0 && replicas > brokers {
 		problems = append(problems, problem.Errorf("replication_factor",
 			"Replication factor exceeds the number of brokers",
@@ -108,8 +108,8 @@ func (c *Cluster) checkCounts(change Change) []problem.Problem {
 		name, has, partitions))
 }
 
-// checkInSync warns of more replicas in sync than there are. Kafka asks for those that there are since 3.7
-// (KAFKA-15583), so what a topic inherits is harmless there.
+// checkInSync warns if min.insync.replicas exceeds the replication factor. Kafka 3.7 and later cap it (KAFKA-15583), so
+// an inherited value is harmless there.
 func (c *Cluster) checkInSync(change Change) []problem.Problem {
 	const key = topicconfig.MinInsyncReplicas
 	if !change.changesReplicas() && !keysOf(change.Settings)[key] || change.After.Unknown[key] {
@@ -127,7 +127,7 @@ func (c *Cluster) checkInSync(change Change) []problem.Problem {
 		change.After.Name, key, replicas)}
 }
 
-// service is what a managed service allows its topics; nil where that is all that Kafka allows.
+// service returns the restrictions and the display name of a hosted service, or nil if it has no restrictions.
 func service(platform reservation.Platform) (rules *topicconfig.Rules, name string) {
 	switch platform {
 	case reservation.EventStreams:
@@ -147,8 +147,8 @@ var (
 	apsaraMQ     = topicconfig.ApsaraMQRules()
 )
 
-// checkService holds a change against the documentation of the platform's service. That may be out of date, and the
-// service has the last word.
+// checkService checks a change against the service's documented restrictions. It only warns, because the documentation
+// may be out of date.
 func (c *Cluster) checkService(change Change) []problem.Problem {
 	rules, service := service(c.Platform)
 	if rules == nil {
@@ -179,7 +179,7 @@ func (c *Cluster) checkService(change Change) []problem.Problem {
 	return problems
 }
 
-// dropped are the topic settings that Kafka 4.0 no longer has, with what to do instead (KIP-937, KIP-724).
+// dropped maps the topic settings that Kafka 4.0 removed to their fix (KIP-937, KIP-724).
 var dropped = map[string]string{
 	"message.timestamp.difference.max.ms": "Set message.timestamp.before.max.ms and message.timestamp.after.max.ms " +
 		"instead.",
@@ -187,10 +187,10 @@ var dropped = map[string]string{
 	"message.downconversion.enable": "Remove the setting: brokers no longer convert messages for old clients.",
 }
 
-// checkDeclared refuses settings that the cluster does not have, with the name that was probably meant.
+// checkDeclared rejects settings that the cluster does not list.
 func (c *Cluster) checkDeclared(change Change) []problem.Problem {
 	if rules, _ := service(c.Platform); rules != nil || len(c.Declared) == 0 {
-		return nil // a service has a list of its own
+		return nil // hosted services are checked against their documented settings
 	}
 	var problems []problem.Problem
 	for _, key := range change.Settings.Set.Keys() {
@@ -216,7 +216,7 @@ func (c *Cluster) checkDeclared(change Change) []problem.Problem {
 	return problems
 }
 
-// meant suggests a setting in place of one that does not exist.
+// meant suggests a replacement for an unknown setting.
 func (c *Cluster) meant(key, value string) string {
 	if right, translated, ok := topicconfig.TopicKey(key, value); ok {
 		return fmt.Sprintf(" It is a broker setting. The topic-level equivalent is:\n  %q = %q", right, translated)

@@ -9,7 +9,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// checkName refuses to create what only Kafka creates.
+// checkName rejects creating an internal topic.
 func (c *Cluster) checkName(change Change) []problem.Problem {
 	name := change.After.Name
 	if change.Before != nil || !topicconfig.IsInternal(name) {
@@ -20,7 +20,7 @@ func (c *Cluster) checkName(change Change) []problem.Problem {
 			"  terraform import ADDRESS '%s'", name, name)}
 }
 
-// CheckDelete refuses to delete what Kafka depends on.
+// CheckDelete rejects deleting an internal topic.
 func (c *Cluster) CheckDelete(name string) []problem.Problem {
 	if !c.belongsToKafka(name) {
 		return nil

@@ -10,8 +10,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// volume is an amount of records: in bytes of one replica, both tiers together, or else in records. Nil and -1 are not
-// known.
+// volume is an amount of data: the bytes of one copy across both tiers (nil if unknown) and the number of records (-1
+// if unknown).
 type volume struct {
 	bytes   *big.Rat
 	records int64
@@ -45,7 +45,7 @@ func (v volume) readable() string {
 	return units.Readable(up.Quo(up.Add(up, v.bytes.Num()), v.bytes.Denom()))
 }
 
-// plus adds two amounts. What is not known of one is not known of both.
+// plus adds two volumes. A field that is unknown in either is unknown in the sum.
 func (v volume) plus(other volume) volume {
 	sum := volume{records: v.records + other.records}
 	if v.records < 0 || other.records < 0 {
@@ -57,7 +57,8 @@ func (v volume) plus(other volume) volume {
 	return sum
 }
 
-// measure adds up what the partitions hold and lose. offsets are by partition; none where they are not known.
+// measure returns how much the topic stores and how much it loses. offsets is indexed by partition, and is empty if
+// unknown.
 func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) (holds, lost volume) {
 	holds, lost = volume{bytes: new(big.Rat)}, volume{bytes: new(big.Rat)}
 	var bytes, records int64 // on the brokers
@@ -83,8 +84,8 @@ func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) 
 	return holds, lost
 }
 
-// partition does so for one partition, whose records count as equally large. size is what a broker has of it, and
-// record the topic's average, for a partition that is in the remote tier only; nil is not known.
+// partition measures one partition, assuming records of equal size. size is its size on a broker. record is the topic's
+// average record size, which is used if all data is in the remote tier. Unknown arguments are nil.
 func (l Loss) partition(size, record *big.Rat, at *measurement.Offsets) (holds, lost volume) {
 	aged := l.byTime() && !l.gaps
 	most, sized := l.bytes.Bounded()

@@ -1,12 +1,11 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package plan decides what a change of a topic does: what an apply would send, what is wrong with it, and what the
-// topic would reserve.
+// Package plan computes and validates topic changes: the requests that an apply sends, the resulting reservation, and
+// any data loss.
 //
-// It knows neither Terraform nor Kafka's protocol. A [Cluster] is the process's first reading, a [Topic] what a
-// configuration asks for, a [Change] the way from one to the other, and a [State] the topic that it leads to. What is
-// found is a [Problem], made where its rule is checked.
+// It depends on neither Terraform nor the Kafka protocol. A [Cluster] is a snapshot, a [Topic] is a configuration, a
+// [Change] is the difference between two configurations, and a [State] is a topic before or after a change.
 package plan
 
 import (
@@ -22,32 +21,32 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Cluster is what plans are made against. It never changes.
+// Cluster is the immutable snapshot that changes are planned against.
 type Cluster struct {
 	Platform reservation.Platform
-	// Login is who gets a right that is missing.
+	// Login is used to explain how to grant a missing permission.
 	Login problem.Login
-	// Topics are the live topics.
+	// Topics are the existing topics, by name.
 	Topics map[string]State
-	// NewTopic is what a topic gets for what its creation leaves out. A count of 0 is not known.
+	// NewTopic has the cluster's defaults for new topics. A count of 0 is unknown.
 	NewTopic State
 	// BrokerIDs are the brokers that are online.
 	BrokerIDs []int64
-	// Declared are the topic settings that the cluster knows; empty where it does not list them.
+	// Declared are the topic settings that the cluster supports. It is empty if the cluster does not list them.
 	Declared map[string]topicconfig.Type
-	// Tiering is what the rules of tiered storage depend on, beside the platform.
+	// Tiering has the version and broker settings that the tiered storage rules depend on.
 	Tiering topicconfig.Tiering
-	// TopicPrefix is what the names of the topics begin with that the storage limit counts; empty: all do.
+	// TopicPrefix restricts the storage limit to topics whose names start with it.
 	TopicPrefix string
 }
 
-// State is a topic as it is, or as it would be.
+// State is a topic in the cluster, before or after a change.
 type State struct {
 	Partitions, ReplicationFactor int64
-	// Settings are in force; Own are those that the topic sets itself.
+	// Settings is the effective configuration. The second map has only the topic-level overrides.
 	Settings, Own topicconfig.Settings
 	Internal      bool
-	// MostReplicas is how many replicas a partition has at most; 0 where all have as many.
+	// MostReplicas is the highest replica count of any partition. It is higher during a reassignment.
 	MostReplicas int64
 	// Assignments are the brokers of each existing partition.
 	Assignments [][]int64
@@ -59,33 +58,34 @@ func (s State) Compacts() bool {
 	return err != nil || policy.Compact
 }
 
-// Topic is a topic as a configuration asks for it, or as Terraform's state holds it.
+// Topic is a topic in the Terraform configuration or state.
 type Topic struct {
 	Name string
-	// Partitions and ReplicationFactor are 0 where they are left to the cluster.
+	// Partitions and ReplicationFactor are 0 if they are omitted.
 	Partitions, ReplicationFactor int64
-	// Settings are the topic's own.
+	// Settings are the topic-level overrides.
 	Settings topicconfig.Settings
 	// Unknown are the attributes ("name", "partitions", "replication_factor", "config") and settings whose values
 	// are not known yet.
 	Unknown map[string]bool
-	// MayDeleteRemote is the consent to lose what the remote tier holds.
+	// MayDeleteRemote is the consent to delete the data in the remote tier.
 	MayDeleteRemote bool
 	// AllowDataLoss is the consent to lose records: the new value of each setting that deletes them.
 	AllowDataLoss topicconfig.Settings
-	// BytesPerSecond is what is written to the topic; 0 is not known.
+	// BytesPerSecond is the declared write rate, or 0 if there is none.
 	BytesPerSecond int64
 }
 
-// Change is what an apply would do to a topic.
+// Change is the planned creation or update of a topic.
 type Change struct {
-	Before *Topic // nil: the topic is created
+	Before *Topic // nil for a new topic
 	After  Topic
-	// Settings is what is sent for the settings; for a new topic, all of them.
+	// Settings is the config change to send. For a new topic, it sets all overrides.
 	Settings topicconfig.Change
 }
 
-// Complete fills the counts that a topic leaves to the cluster: with what it has, else with what a new topic gets.
+// Complete fills in an omitted partition count and replication factor from the existing topic, or from the cluster's
+// defaults for a new one.
 func (c *Cluster) Complete(before *Topic, asked Topic) Topic {
 	has := c.NewTopic
 	if before != nil {
@@ -107,7 +107,7 @@ func (c *Cluster) Complete(before *Topic, asked Topic) Topic {
 	return asked
 }
 
-// Diff is the way from one topic to another. Values that mean the same are no difference.
+// Diff returns the change from before to after. It ignores equivalent spellings of a value.
 func (c *Cluster) Diff(before *Topic, after Topic) Change {
 	held, live := topicconfig.Settings{}, State{}
 	if before != nil {
@@ -134,12 +134,12 @@ func (c Change) Shared(pool topicconfig.Pool[string]) *Change {
 	return &c
 }
 
-// Known says that everything about the planned topic is known.
+// Known reports whether the planned topic has no unknown values.
 func (c Change) Known() bool {
 	return len(c.After.Unknown) == 0
 }
 
-// Empty says that there is no difference: neither for the cluster, nor in what the topic's config manages.
+// Empty reports whether the change affects neither the cluster nor which settings the resource manages.
 func (c Change) Empty() bool {
 	return c.Before != nil && c.Known() && c.Settings.Empty() && !c.changesPartitions() && !c.changesReplicas() &&
 		!c.leavesTiered()
@@ -153,7 +153,7 @@ func (c Change) changesReplicas() bool {
 	return c.Before == nil || c.Before.ReplicationFactor != 0 && c.After.ReplicationFactor != c.Before.ReplicationFactor
 }
 
-// Held is a live topic as a Terraform state would hold it, with those of its own settings that are managed.
+// Held returns an existing topic as it would appear in the Terraform state, with only the managed overrides.
 func (c *Cluster) Held(name string, managed func(key string) bool) *Topic {
 	live := c.Topics[name]
 	own := maps.Clone(live.Own)
@@ -161,7 +161,8 @@ func (c *Cluster) Held(name string, managed func(key string) bool) *Topic {
 	return &Topic{Name: name, Partitions: live.Partitions, ReplicationFactor: live.ReplicationFactor, Settings: own}
 }
 
-// Result is the topic as it would be: planned settings over its own over the cluster's defaults.
+// Result returns the topic after a change. Planned values take precedence over existing overrides, and those over the
+// cluster's defaults.
 func (c *Cluster) Result(change Change) State {
 	state := c.NewTopic
 	if live, ok := c.Topics[change.After.Name]; ok && change.Before != nil {
@@ -171,7 +172,7 @@ func (c *Cluster) Result(change Change) State {
 	return c.With(state, change.Settings)
 }
 
-// With is a topic after a change of its settings. What is removed falls back to the cluster's default.
+// With returns a topic after a config change. Removed overrides revert to the cluster's defaults.
 func (c *Cluster) With(state State, change topicconfig.Change) State {
 	state.Settings, state.Own = change.Set.Over(state.Settings), change.Set.Over(state.Own)
 	for _, key := range change.Remove {
@@ -184,17 +185,17 @@ func (c *Cluster) With(state State, change topicconfig.Change) State {
 	return state
 }
 
-// IsInternal says whether a topic belongs to Kafka or its tools: names that start with "__" do.
+// IsInternal reports whether a topic belongs to Kafka or, by the "__" naming convention, to one of its tools.
 func (c *Cluster) IsInternal(name string) bool {
 	return strings.HasPrefix(name, "__") || c.Topics[name].Internal
 }
 
-// Counts says whether a topic is part of the totals.
+// Counts reports whether a topic counts towards the storage limit.
 func (c *Cluster) Counts(name string) bool {
 	return !c.IsInternal(name) && strings.HasPrefix(name, c.TopicPrefix)
 }
 
-// Reserve computes what a topic reserves. The error says why that cannot be counted.
+// Reserve computes a topic's reservation on the cluster's platform.
 func (c *Cluster) Reserve(topic State) (reservation.Reservation, error) {
 	reserved, err := reservation.Of(c.Platform, topic.counted())
 	if err != nil {
@@ -217,9 +218,8 @@ func (c *Cluster) FitRetention(topic State, fits func(key string, bytes int64) b
 	return key, bytes, ok
 }
 
-// counted is what the reserved-size rule looks at.
 func (s State) counted() reservation.Topic {
-	// Metadata shows no replicas for a partition without a leader; it has one at least.
+	// Metadata lists no replicas for a leaderless partition, but it has at least one.
 	return reservation.Topic{
 		Partitions:        s.Partitions,
 		ReplicationFactor: max(s.ReplicationFactor, 1),
@@ -227,17 +227,17 @@ func (s State) counted() reservation.Topic {
 	}
 }
 
-// Step is one write of an update: settings, partitions or replicas.
+// Step is one request of an update. Exactly one field is set.
 type Step struct {
 	Settings                      topicconfig.Change
 	Partitions, ReplicationFactor int64
 }
 
-// Steps puts the writes of an update in order. A reservation is a product of bytes, partitions and replicas. What
-// lowers a factor comes first, so that the topic never reserves more than the larger of before and after.
+// Steps orders the requests of an update. A reservation is the product of size, partitions and replicas, so decreases
+// come first. The topic then never reserves more than it does before or after the update.
 //
-// min.insync.replicas goes the other way, because producers stop when it is above the number of replicas: it changes
-// before replicas are removed, and after they were added.
+// min.insync.replicas changes before replicas are removed and after they are added, because producers fail while it
+// exceeds the replication factor.
 func (c Change) Steps() []Step {
 	settings := []Step{{Settings: c.Settings}}
 	var partitions []Step
@@ -258,7 +258,7 @@ func (c Change) Steps() []Step {
 	})
 }
 
-// split takes one key out of a change.
+// split separates the change of one key from the rest.
 func split(change topicconfig.Change, key string) (only, others []Step) {
 	one, rest := topicconfig.Change{Set: topicconfig.Settings{}}, topicconfig.Change{Set: maps.Clone(change.Set)}
 	if value, ok := change.Set[key]; ok {

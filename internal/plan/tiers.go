@@ -12,20 +12,20 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Two resources can set up one topic: the topic's own, and the one of its tiered storage. Terraform plans each by a
-// call of its own, the topic first where the other refers to it, and may apply what is not related in any order.
+// A topic resource and a tiered storage resource can manage the same topic. Terraform plans them in separate calls. The
+// topic comes first only if the other resource refers to it; otherwise they are applied in any order.
 
-// Tiers is what the tiered resource plans for a topic.
+// Tiers is the change that the tiered storage resource plans for a topic.
 type Tiers struct {
-	// Settings is what is sent.
+	// Settings is the config change to send.
 	Settings topicconfig.Change
 	// Unknown are the settings whose values are not known yet.
 	Unknown map[string]bool
-	// MayDeleteRemote is the consent to lose what the remote tier holds.
+	// MayDeleteRemote is the consent to delete the data in the remote tier.
 	MayDeleteRemote bool
 }
 
-// DiffTiers is the way from the tiered settings that Terraform holds of a live topic to those that are asked for.
+// DiffTiers returns the change from a topic's prior tiered storage settings to the configured ones.
 func (c *Cluster) DiffTiers(
 	live State,
 	held, asked topicconfig.Settings,
@@ -41,9 +41,9 @@ func (c *Cluster) DiffTiers(
 	}
 }
 
-// States lists what a topic can be while a plan is applied, in whatever order: the live one with its tiers, the planned
-// one, and both together. A call books the largest of the states that its own change is part of. topic and tiers are
-// nil where their resource changes nothing, or has not been planned yet.
+// States returns the states that a topic can pass through during an apply: with either resource's change, or with both.
+// Each resource counts the largest state that includes its own change. topic and tiers are nil if their resource is
+// unchanged or has not been planned yet.
 func (c *Cluster) States(name string, topic *Change, tiers *Tiers) (withTopic, withTiers []State) {
 	if live, ok := c.Topics[name]; ok && tiers != nil {
 		withTiers = append(withTiers, c.With(live, tiers.Settings))
@@ -60,8 +60,8 @@ func (c *Cluster) States(name string, topic *Change, tiers *Tiers) (withTopic, w
 	return withTopic, withTiers
 }
 
-// CheckTiers holds the tiered resource's change against the rules: over the topic as planned where its own plan came
-// first, else over the live one.
+// CheckTiers validates the tiered storage resource's change against the planned topic, or against the existing one if
+// topic is nil.
 func (c *Cluster) CheckTiers(name string, live State, topic *Change, tiers Tiers) []problem.Problem {
 	if !c.Platform.Tiers() {
 		return []problem.Problem{problem.Errorf("topic", "Platform does not support tiered storage settings",
@@ -83,7 +83,7 @@ func (c *Cluster) CheckTiers(name string, live State, topic *Change, tiers Tiers
 	}, before, c.With(now, tiers.Settings))
 }
 
-// checkTiering completes a change with its two ends, and asks the rules.
+// checkTiering completes a change with the topic's states and the cluster's properties, and validates it.
 func (c *Cluster) checkTiering(change topicconfig.TieredChange, before, after State) []problem.Problem {
 	change.Before, change.After = before.Settings, after.Settings
 	change.Own = keysOf(topicconfig.Change{Set: after.Own})
@@ -96,7 +96,7 @@ func (c *Cluster) checkTiering(change topicconfig.TieredChange, before, after St
 	return append(c.checkInternalTiering(change, after), tiering.Check(change)...)
 }
 
-// keysOf are the settings that a change is about.
+// keysOf returns the keys that a change sets or removes.
 func keysOf(change topicconfig.Change) map[string]bool {
 	keys := map[string]bool{}
 	for key := range change.Set {
@@ -108,30 +108,31 @@ func keysOf(change topicconfig.Change) map[string]bool {
 	return keys
 }
 
-// isTierKey says that a setting belongs to tiered storage. While a topic's config lists remote.storage.enable, it
-// manages all of them; a config that stops listing it leaves them as they are. Tiered storage is never switched off by
-// leaving something out, because that would delete the remote data.
+// isTierKey reports whether a setting belongs to tiered storage. A topic resource manages these settings only while its
+// config lists remote.storage.enable. Removing that key leaves them unchanged, because disabling tiered storage would
+// delete the remote data.
 func isTierKey(key string) bool {
 	return slices.Contains(topicconfig.TieredKeys(), key) || slices.Contains(topicconfig.DeleteOnDisableKeys(), key)
 }
 
-// releasesTiers says that a topic's config stops managing its tiered settings.
+// releasesTiers reports whether remote.storage.enable is removed from a topic's config.
 func releasesTiers(held topicconfig.Settings, after Topic) bool {
 	_, managed := held[topicconfig.RemoteStorageEnable]
 	_, manages := after.Settings[topicconfig.RemoteStorageEnable]
 	return managed && !manages && !after.Unknown[topicconfig.RemoteStorageEnable]
 }
 
-// leavesTiered says that it does so while tiered storage is enabled, which somebody may not expect.
+// leavesTiered reports whether tiered storage stays enabled although it is removed from config, which may surprise the
+// user.
 func (c Change) leavesTiered() bool {
 	return c.Before != nil && releasesTiers(c.Before.Settings, c.After) &&
 		c.Before.Settings.IsTiered()
 }
 
-// withConsent adds the platform's flag to a change that disables tiered storage, where the loss of the remote data was
-// agreed to: without it in the same request the cluster refuses (KIP-950; on Amazon MSK its Developer Guide, disabling
-// tiered storage on a topic). Kafka keeps its flag on the topic, so enabling removes it: the next one to disable tiered
-// storage has to agree anew.
+// withConsent adds the platform's delete-on-disable flag to a change that disables tiered storage with the user's
+// consent. The cluster requires it in the same request (KIP-950; MSK Developer Guide, disabling tiered storage on a
+// topic). Kafka keeps the flag on the topic, so enabling tiered storage removes it, and the next disabling needs new
+// consent.
 func (c *Cluster) withConsent(live State, change topicconfig.Change, mayDeleteRemote bool) topicconfig.Change {
 	enable := change.Set[topicconfig.RemoteStorageEnable]
 	if topicconfig.Equal(topicconfig.RemoteStorageEnable, enable, "true") {
@@ -148,12 +149,12 @@ func (c *Cluster) withConsent(live State, change topicconfig.Change, mayDeleteRe
 	if c.Platform == reservation.MSK {
 		flag = topicconfig.Settings{topicconfig.MSKDisablePolicy: "Delete"}
 	}
-	change.Set = change.Set.Over(flag) // what the configuration writes itself wins
+	change.Set = change.Set.Over(flag) // an explicit setting takes precedence
 	return change
 }
 
-// consents says that a topic's configuration agrees to lose its remote data: by the attribute, or by the platform's
-// flag among the settings, which has the last word because it is what is sent.
+// consents reports whether a configuration allows deleting remote data, through the attribute or the platform's flag.
+// The flag takes precedence, because it is what the cluster receives.
 func consents(topic Topic) bool {
 	flag, written := topic.Settings[topicconfig.RemoteLogDeleteOnDisable]
 	policy := topic.Settings[topicconfig.MSKDisablePolicy]

@@ -11,13 +11,12 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// cluster is the first reading, as plans and as data sources see it.
+// cluster is the snapshot that plans and data sources use, in both its raw and its converted form.
 type cluster struct {
 	plan.Cluster
 	snapshot *kafka.Snapshot
 }
 
-// newCluster reads a snapshot as plans take it.
 func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capabilities kafka.Capabilities) *cluster {
 	defaults := snapshot.Defaults.Settings.Over(settings.Platform.Defaults())
 	c := &cluster{snapshot: snapshot, Cluster: plan.Cluster{
@@ -50,7 +49,6 @@ func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capa
 	return c
 }
 
-// stateOf is a live topic as plans take it.
 func stateOf(topic kafka.Topic, defaults topicconfig.Settings) plan.State {
 	assignments := make([][]int64, len(topic.Assignments))
 	for i, assignment := range topic.Assignments {

@@ -11,24 +11,20 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 )
 
-// dataSource is what all data sources share: a name and the session.
+// dataSource implements Metadata and Configure for all data sources.
 type dataSource struct {
 	name    string // without the provider's prefix
 	session *session
 }
 
-// Metadata names the data source.
 func (d *dataSource) Metadata(_ context.Context, req datasource.MetadataRequest, resp *datasource.MetadataResponse) {
 	resp.TypeName = req.ProviderTypeName + "_" + d.name
 }
 
-// Configure takes the session.
 func (d *dataSource) Configure(_ context.Context, req datasource.ConfigureRequest, _ *datasource.ConfigureResponse) {
 	configure(req.ProviderData, &d.session)
 }
 
-// waitForAttribute is the input that every data source has for clusters which the
-// same apply creates.
 func waitForAttribute() schema.DynamicAttribute {
 	return schema.DynamicAttribute{
 		MarkdownDescription: "Any value. Terraform defers reading this data source until the value is known. Use it " +
@@ -37,7 +33,7 @@ func waitForAttribute() schema.DynamicAttribute {
 	}
 }
 
-// openForReading returns the cluster, or why nothing can be read.
+// openForReading returns the snapshot. Unlike a resource, a data source fails if the provider configuration is unknown.
 func (s *session) openForReading(ctx context.Context) (*cluster, diag.Diagnostics) {
 	if s.settings.Unknown {
 		return nil, diag.Diagnostics{clusterUnknown()}
@@ -49,7 +45,6 @@ func (s *session) openForReading(ctx context.Context) (*cluster, diag.Diagnostic
 	return c, nil
 }
 
-// clusterUnknown is a reading of a cluster whose address is not known yet.
 func clusterUnknown() diag.Diagnostic {
 	return diag.NewErrorDiagnostic("Kafka cluster is not known yet",
 		"The provider configuration depends on values that are unknown until apply. In a data source, set wait_for "+

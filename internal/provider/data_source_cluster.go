@@ -29,7 +29,6 @@ func newClusterDataSource() datasource.DataSource {
 	return &clusterDataSource{dataSource{name: "cluster"}}
 }
 
-// clusterModel is the data source as Terraform has it.
 type clusterModel struct {
 	WaitFor           types.Dynamic `tfsdk:"wait_for"`
 	Platform          types.String  `tfsdk:"platform"`
@@ -37,7 +36,7 @@ type clusterModel struct {
 	Version           types.String  `tfsdk:"version"`
 	TieredStorage     types.Bool    `tfsdk:"tiered_storage"`
 	Brokers           []brokerModel `tfsdk:"brokers"`
-	Defaults          types.Map     `tfsdk:"defaults"` //< types.String
+	Defaults          types.Map     `tfsdk:"defaults"`
 	CapacityBytes     types.Int64   `tfsdk:"capacity_bytes"`
 	LimitBytes        types.Int64   `tfsdk:"limit_bytes"`
 	Enforcement       types.String  `tfsdk:"enforcement"`
@@ -49,7 +48,6 @@ type brokerModel struct {
 	Rack types.String `tfsdk:"rack"`
 }
 
-// Schema describes the data source.
 func (d *clusterDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
 	resp.Schema = schema.Schema{
 		MarkdownDescription: "Reads the cluster's platform, version, brokers, topic defaults and storage limit. You " +
@@ -97,7 +95,6 @@ func (d *clusterDataSource) Schema(_ context.Context, _ datasource.SchemaRequest
 	}
 }
 
-// Read fills the data source from the first snapshot.
 func (d *clusterDataSource) Read(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse) {
 	var model clusterModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &model)...)
@@ -131,7 +128,7 @@ func (d *clusterDataSource) Read(ctx context.Context, req datasource.ReadRequest
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
 
-// defaults are what a new topic gets, with the counts under the brokers' names for them.
+// defaults returns the topic defaults, including num.partitions and default.replication.factor.
 func (c *cluster) defaults() topicconfig.Settings {
 	counts := topicconfig.Settings{}
 	if n := c.NewTopic.Partitions; n > 0 {
@@ -143,7 +140,6 @@ func (c *cluster) defaults() topicconfig.Settings {
 	return counts.Over(c.NewTopic.Settings)
 }
 
-// capacityAndLimit are null without a capacity.
 func capacityAndLimit(of storagelimit.Limit) (capacity, limit types.Int64) {
 	if !of.Exists() {
 		return types.Int64Null(), types.Int64Null()
@@ -151,7 +147,6 @@ func capacityAndLimit(of storagelimit.Limit) (capacity, limit types.Int64) {
 	return types.Int64Value(of.CapacityBytes), types.Int64Value(of.Bytes)
 }
 
-// settingsMap is a map of strings.
 func settingsMap(settings topicconfig.Settings) types.Map {
 	elements := make(map[string]attr.Value, len(settings))
 	for key, value := range settings {

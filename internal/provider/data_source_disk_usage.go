@@ -22,14 +22,12 @@ import (
 
 var _ datasource.DataSourceWithConfigure = (*diskUsageDataSource)(nil)
 
-// diskUsageDataSource shows how full the brokers' disks are, and by which topics.
 type diskUsageDataSource struct{ dataSource }
 
 func newDiskUsageDataSource() datasource.DataSource {
 	return &diskUsageDataSource{dataSource{name: "disk_usage"}}
 }
 
-// diskUsageModel is the data source as Terraform has it.
 type diskUsageModel struct {
 	WaitFor types.Dynamic     `tfsdk:"wait_for"`
 	Brokers []brokerDiskModel `tfsdk:"brokers"`
@@ -49,7 +47,7 @@ type topicDiskModel struct {
 	usageModel
 }
 
-// usageModel is what is measured of a topic, here and in the data source of one topic.
+// usageModel has a topic's measured attributes. The topic data source shares it.
 type usageModel struct {
 	DiskBytes                types.Int64 `tfsdk:"disk_bytes"`
 	RemoteBytes              types.Int64 `tfsdk:"remote_bytes"`
@@ -83,7 +81,6 @@ func withUsage(attributes map[string]schema.Attribute) map[string]schema.Attribu
 	return attributes
 }
 
-// Schema describes the data source.
 func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
 	const older = " Null if the broker does not respond or is older than Kafka 3.3."
 	resp.Schema = schema.Schema{
@@ -118,7 +115,6 @@ func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaReque
 	}
 }
 
-// Read measures the cluster, once per process.
 func (d *diskUsageDataSource) Read(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse) {
 	var model diskUsageModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &model)...)
@@ -150,7 +146,7 @@ func (d *diskUsageDataSource) Read(ctx context.Context, req datasource.ReadReque
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
 
-// brokerDisks lists all brokers, also those that do not tell the size of their disks.
+// brokerDisks lists all brokers, including those that report no disk size.
 func brokerDisks(disks measurement.Disks, brokers []kafka.Broker) []brokerDiskModel {
 	ids := slices.Clone(disks.Unresponsive)
 	for _, broker := range brokers {

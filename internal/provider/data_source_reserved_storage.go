@@ -27,14 +27,13 @@ import (
 
 var _ datasource.DataSourceWithConfigure = (*reservedStorageDataSource)(nil)
 
-// reservedStorageDataSource shows what all topics reserve, now and with planned ones.
 type reservedStorageDataSource struct{ dataSource }
 
 func newReservedStorageDataSource() datasource.DataSource {
 	return &reservedStorageDataSource{dataSource{name: "reserved_storage"}}
 }
 
-// Read books the planned topics in a ledger of their own, exactly as the topic resource does.
+// Read counts the planned topics exactly as the topic resource does, but in a separate ledger.
 func (d *reservedStorageDataSource) Read(
 	ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse,
 ) {

@@ -15,7 +15,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
-// reservedStorageModel is the data source as Terraform has it.
 type reservedStorageModel struct {
 	PlannedTopics    map[string]*plannedTopicModel `tfsdk:"planned_topics"`
 	ReleasedTopics   []string                      `tfsdk:"released_topics"`
@@ -43,7 +42,7 @@ type reservedStorageModel struct {
 	Report           types.String                  `tfsdk:"report"`
 }
 
-// plannedTopicModel is a topic as a configuration plans it.
+// plannedTopicModel is an element of planned_topics.
 type plannedTopicModel struct {
 	Partitions        types.Int64 `tfsdk:"partitions"`
 	ReplicationFactor types.Int64 `tfsdk:"replication_factor"`
@@ -51,7 +50,7 @@ type plannedTopicModel struct {
 	Throughput        types.Int64 `tfsdk:"throughput_bytes_per_second"`
 }
 
-// reservedTopicModel is what one topic reserves.
+// reservedTopicModel is an element of topics.
 type reservedTopicModel struct {
 	Partitions          types.Int64 `tfsdk:"partitions"`
 	ReplicationFactor   types.Int64 `tfsdk:"replication_factor"`
@@ -59,7 +58,6 @@ type reservedTopicModel struct {
 	RemoteReservedBytes types.Int64 `tfsdk:"remote_reserved_bytes"`
 }
 
-// Schema describes the data source.
 func (d *reservedStorageDataSource) Schema(
 	_ context.Context,
 	_ datasource.SchemaRequest,

@@ -172,8 +172,8 @@ func (d *retentionTimelineDataSource) Read(
 	}
 }
 
-// assume reads what a topic and its cluster say. A topic that does not exist yet, but has a config, gets the cluster's
-// defaults.
+// assume reads the defaults of the inputs from the topic and its cluster. If the topic does not exist yet but config is
+// set, it uses the cluster's topic defaults.
 func (d *retentionTimelineDataSource) assume(
 	ctx context.Context, inputs map[string]attr.Value,
 ) (functions.TimelineDefaults, diag.Diagnostics) {

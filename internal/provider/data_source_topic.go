@@ -29,7 +29,6 @@ func newTopicDataSource() datasource.DataSource {
 	return &topicDataSource{dataSource{name: "topic"}}
 }
 
-// topicDataModel is the data source as Terraform has it.
 type topicDataModel struct {
 	Name              types.String                 `tfsdk:"name"`
 	WaitFor           types.Dynamic                `tfsdk:"wait_for"`
@@ -37,15 +36,14 @@ type topicDataModel struct {
 	ReplicationFactor types.Int64                  `tfsdk:"replication_factor"`
 	TopicID           types.String                 `tfsdk:"topic_id"`
 	Internal          types.Bool                   `tfsdk:"internal"`
-	Config            types.Map                    `tfsdk:"config"` //< types.String
+	Config            types.Map                    `tfsdk:"config"`
 	Settings          map[string]topicSettingModel `tfsdk:"settings"`
 	Replicas          []topicReplicasModel         `tfsdk:"replicas"`
 	ReservedBytes     types.Int64                  `tfsdk:"reserved_bytes"`
-	Reservation       types.Object                 `tfsdk:"reservation"` //< reservationAttributes
+	Reservation       types.Object                 `tfsdk:"reservation"`
 	usageModel
 }
 
-// topicSettingModel is one setting in force.
 type topicSettingModel struct {
 	Value     types.String `tfsdk:"value"`
 	Source    types.String `tfsdk:"source"`
@@ -53,7 +51,6 @@ type topicSettingModel struct {
 	Sensitive types.Bool   `tfsdk:"sensitive"`
 }
 
-// topicReplicasModel is where one partition is.
 type topicReplicasModel struct {
 	Partition int64       `tfsdk:"partition"`
 	Brokers   []int64     `tfsdk:"brokers"`
@@ -61,7 +58,6 @@ type topicReplicasModel struct {
 	InSync    []int64     `tfsdk:"in_sync"`
 }
 
-// Read fills the data source.
 func (d *topicDataSource) Read(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse) {
 	var model topicDataModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &model)...)
@@ -87,7 +83,6 @@ func (d *topicDataSource) Read(ctx context.Context, req datasource.ReadRequest, 
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
 
-// fill shows a topic.
 func (m *topicDataModel) fill(c *cluster, topic kafka.Topic) {
 	computed := c.reserved(topic)
 	m.Partitions, m.ReplicationFactor = types.Int64Value(topic.Partitions), types.Int64Value(topic.ReplicationFactor)
@@ -122,8 +117,7 @@ func (m *topicDataModel) fill(c *cluster, topic kafka.Topic) {
 	}
 }
 
-// importedConfig is what an import of the topic would hold as its config, so that a
-// resource which is fed with it plans no change.
+// importedConfig returns the config that an import would produce, so that passing it to a resource causes no diff.
 func importedConfig(topic kafka.Topic) types.Map {
 	return mergeConfig(types.MapNull(types.StringType), topic, true)
 }

@@ -28,7 +28,6 @@ func newTopicsDataSource() datasource.DataSource {
 	return &topicsDataSource{dataSource{name: "topics"}}
 }
 
-// topicsModel is the data source as Terraform has it.
 type topicsModel struct {
 	NamePrefix       types.String               `tfsdk:"name_prefix"`
 	NameRegex        types.String               `tfsdk:"name_regex"`
@@ -39,19 +38,17 @@ type topicsModel struct {
 	UnreadableTopics []types.String             `tfsdk:"unreadable_topics"`
 }
 
-// foundTopicModel is one topic, with the attributes of the resource under the
-// resource's names.
+// foundTopicModel is an element of topics. Its attribute names match those of the topic resource.
 type foundTopicModel struct {
 	Partitions        types.Int64  `tfsdk:"partitions"`
 	ReplicationFactor types.Int64  `tfsdk:"replication_factor"`
-	Config            types.Map    `tfsdk:"config"` //< types.String
+	Config            types.Map    `tfsdk:"config"`
 	TopicID           types.String `tfsdk:"topic_id"`
 	ReservedBytes     types.Int64  `tfsdk:"reserved_bytes"`
 	Unbounded         types.Bool   `tfsdk:"unbounded"`
 	Internal          types.Bool   `tfsdk:"internal"`
 }
 
-// Schema describes the data source.
 func (d *topicsDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
 	resp.Schema = schema.Schema{
 		MarkdownDescription: "Lists the cluster's topics, optionally filtered by name. To read one topic in detail, " +
@@ -116,7 +113,6 @@ func (d *topicsDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 	}
 }
 
-// Read fills the data source.
 func (d *topicsDataSource) Read(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse) {
 	var model topicsModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &model)...)
@@ -133,7 +129,7 @@ func (d *topicsDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	if d.session.reporter.hasChanged() { // what Terraform has put off until apply is to show what the apply has made
+	if d.session.reporter.hasChanged() { // a read that is deferred to the apply must see the apply's changes
 		snapshot, err := d.session.client.Read(ctx)
 		if err != nil {
 			resp.Diagnostics.Append(d.session.reporter.unreachable(err)...)

@@ -3,9 +3,7 @@
 
 package provider
 
-// Descriptions that several schemas share.
-
-// Of a topic, on resources and data sources.
+// Descriptions of topic attributes that several schemas share.
 const (
 	topicNameDescription  = "The topic name."
 	partitionsDescription = "Number of partitions."
@@ -14,14 +12,13 @@ const (
 		"cluster does not support topic IDs."
 	internalDescription = "Whether Kafka marks the topic as internal, or its name starts with `__`. The storage " +
 		"limit counts such topics only as used disk space."
-	chargedDescription   = "The topic's reserved size in bytes. Null if it has no size limit."
-	unboundedDescription = "Whether the topic has no size limit."
-	// configOfTopicDescription is of the config that data sources show.
+	chargedDescription       = "The topic's reserved size in bytes. Null if it has no size limit."
+	unboundedDescription     = "Whether the topic has no size limit."
 	configOfTopicDescription = "The topic-level overrides that an import would produce. Sensitive settings, " +
 		"read-only settings and replication throttles are omitted. Null if there are none."
 )
 
-// Of what may be done to one, on both resources.
+// Descriptions that the topic and tiered storage resources share.
 const (
 	deleteRemoteDataDescription = "Allows disabling tiered storage, which deletes all data in the remote tier. " +
 		"Otherwise such a plan fails."

@@ -1,9 +1,9 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package provider is what Terraform sees: schemas, the steps of a plan and of an apply, and diagnostics.
+// Package provider implements the Terraform resources, data sources and list resources.
 //
-// One [session] belongs to one provider block in one process. It holds the client, the first reading of the [cluster]
-// and the ledger of the storage limit. Every planned number comes from that reading and the resource's own settings,
-// because Terraform plans again in an apply, and ends one whose second plan differs from the first.
+// Each provider configuration has one [session] per process, with the Kafka client, the [cluster] snapshot and the
+// storage limit's ledger. Planned values depend only on that snapshot and the resource itself, because Terraform plans
+// again during apply and fails if the result differs.
 package provider

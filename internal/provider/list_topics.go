@@ -38,14 +38,13 @@ func newTieredStorageListResource() list.ListResource {
 	return &tieredStorageListResource{tieredStorageResource{resourceBase{name: "topic_tiered_storage"}}}
 }
 
-// topicListModel is the configuration of a list block.
 type topicListModel struct {
 	NamePrefix      types.String `tfsdk:"name_prefix"`
 	NameRegex       types.String `tfsdk:"name_regex"`
 	IncludeInternal types.Bool   `tfsdk:"include_internal"`
 }
 
-// ListResourceConfigSchema describes the list block of both resources.
+// ListResourceConfigSchema is the schema of the topic and tiered storage list resources.
 func (r *resourceBase) ListResourceConfigSchema(
 	_ context.Context,
 	_ list.ListResourceSchemaRequest,
@@ -65,12 +64,10 @@ func (r *resourceBase) ListResourceConfigSchema(
 	}
 }
 
-// List finds topics in the order of their names.
 func (r *topicListResource) List(ctx context.Context, req list.ListRequest, stream *list.ListResultsStream) {
 	listTopics(ctx, r.session, req, stream, "name", (*topicModel).fill, func(kafka.Topic) bool { return true })
 }
 
-// List finds tiered topics in the order of their names.
 func (r *tieredStorageListResource) List(ctx context.Context, req list.ListRequest, stream *list.ListResultsStream) {
 	listTopics(
 		ctx,
@@ -83,8 +80,8 @@ func (r *tieredStorageListResource) List(ctx context.Context, req list.ListReque
 	)
 }
 
-// listTopics streams the topics that a list block selects. Each comes with its identity and, where Terraform wants it,
-// with the state that an import would give: fill completes it beside the topic's name.
+// listTopics streams the matching topics, sorted by name. Each result has an identity and, if Terraform requests it,
+// the state that an import would produce. The topic name goes into attribute, and fill sets the rest.
 func listTopics[M any](ctx context.Context, s *session, req list.ListRequest, stream *list.ListResultsStream,
 	attribute string, fill func(*M, *cluster, kafka.Topic), wanted func(kafka.Topic) bool,
 ) {
@@ -126,7 +123,7 @@ func listTopics[M any](ctx context.Context, s *session, req list.ListRequest, st
 	}
 }
 
-// selectTopics reads a list block and finds the topics that it selects.
+// selectTopics returns the names of the topics that match a list block.
 func (s *session) selectTopics(ctx context.Context, req list.ListRequest) (*cluster, []string, diag.Diagnostics) {
 	var config topicListModel
 	diags := req.Config.Get(ctx, &config)

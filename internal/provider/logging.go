@@ -16,32 +16,32 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
-// LogLevelVariable has the level of the provider's own lines (terraform-plugin-go derives it from [Address]).
+// LogLevelVariable sets the provider's log level. terraform-plugin-go derives the name from [Address].
 const LogLevelVariable = "TF_LOG_PROVIDER_KAFKASTORAGE"
 
 // kafkaLog is the subsystem of terraform-plugin-log that the Kafka client writes to.
 const kafkaLog = "kafka"
 
-// logHandler passes the Kafka client's log on to Terraform's.
+// logHandler forwards the Kafka client's log to Terraform.
 type logHandler struct {
 	level slog.Level
-	// background is for lines that belong to no call of Terraform's.
+	// background is used for entries that are not part of a Terraform call.
 	background context.Context
 }
 
-// newLogger makes a logger that outlives the call it is made in. The subsystem has none of that call's fields, else
-// every line would claim to belong to it.
+// newLogger returns a logger that outlives the current call. It omits that call's fields, which would otherwise appear
+// on every entry.
 func newLogger(ctx context.Context) *slog.Logger {
 	h := &logHandler{background: tflog.NewSubsystem(context.WithoutCancel(ctx), kafkaLog)}
 	if level := os.Getenv(LogLevelVariable); strings.EqualFold(level, "OFF") {
 		h.level = math.MaxInt
 	} else if h.level.UnmarshalText([]byte(level)) != nil {
-		h.level = math.MinInt // TRACE, and what Terraform takes for it
+		h.level = math.MinInt // TRACE, which Terraform also uses for unrecognized levels
 	}
 	return slog.New(h)
 }
 
-// Enabled spares the client the making of lines that nobody reads.
+// Enabled lets the client skip formatting entries that would be discarded.
 func (h *logHandler) Enabled(_ context.Context, level slog.Level) bool { return level >= h.level }
 
 // WithAttrs is not used by the client.
@@ -50,7 +50,7 @@ func (h *logHandler) WithAttrs([]slog.Attr) slog.Handler { return h }
 // WithGroup is not used by the client.
 func (h *logHandler) WithGroup(string) slog.Handler { return h }
 
-// Handle writes one line, with the id and the resource type of the call that it belongs to.
+// Handle writes an entry, with the request ID and resource type of its Terraform call.
 func (h *logHandler) Handle(ctx context.Context, line slog.Record) error {
 	if ctx == context.Background() {
 		ctx = h.background

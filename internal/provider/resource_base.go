@@ -17,8 +17,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// resourceBase is what both resources and their list resources share. Each resource belongs to one topic, by which it
-// is identified and imported.
+// resourceBase implements Metadata and Configure for all resources. Its identity is a topic; other kinds of resources
+// override IdentitySchema.
 type resourceBase struct {
 	name    string // without the provider's prefix
 	session *session
@@ -26,21 +26,19 @@ type resourceBase struct {
 
 func (r *resourceBase) Metadata(_ context.Context, req resource.MetadataRequest, resp *resource.MetadataResponse) {
 	resp.TypeName = req.ProviderTypeName + "_" + r.name
-	resp.ResourceBehavior.MutableIdentity = true // a cluster that is rebuilt has another id
+	resp.ResourceBehavior.MutableIdentity = true // a rebuilt cluster has a new ID
 }
 
-// Configure takes the session.
 func (r *resourceBase) Configure(_ context.Context, req resource.ConfigureRequest, _ *resource.ConfigureResponse) {
 	configure(req.ProviderData, &r.session)
 }
 
-// identity tells the resource of one topic from that of another, also of the same name in another cluster.
+// identity includes the cluster ID, to distinguish topics of the same name in different clusters.
 type identity struct {
 	ClusterID types.String `tfsdk:"cluster_id"`
 	Name      types.String `tfsdk:"name"`
 }
 
-// IdentitySchema describes the identity.
 func (r *resourceBase) IdentitySchema(
 	_ context.Context,
 	_ resource.IdentitySchemaRequest,
@@ -55,8 +53,9 @@ func (r *resourceBase) IdentitySchema(
 	}}
 }
 
-// identify answers with the identity. Every create, read and update has to: Terraform up to 1.11 sends none along that
-// could be handed back. Where the cluster is not known, c is nil: the prior identity stays, or it is the name alone.
+// identify sets the identity in a response. Every Create, Read and Update must call it, because Terraform 1.11 and
+// earlier send no prior identity. If the cluster is unknown, c is nil: a prior identity is kept, and a new one only has
+// the name.
 func identify(ctx context.Context, to *tfsdk.ResourceIdentity, c *cluster, topic types.String) diag.Diagnostics {
 	switch {
 	case c != nil:
@@ -67,8 +66,8 @@ func identify(ctx context.Context, to *tfsdk.ResourceIdentity, c *cluster, topic
 	return nil
 }
 
-// importState imports by the topic's name: an id or, from Terraform 1.12 on, an identity. It asks the cluster at once,
-// so that a name that does not exist gets an error that says so.
+// importState imports by topic name, given as an ID or (Terraform 1.12 and later) an identity. It looks the topic up
+// immediately, to give a specific error if it does not exist.
 func (r *resourceBase) importState(
 	ctx context.Context,
 	attribute string,
@@ -112,7 +111,6 @@ func (r *resourceBase) importState(
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, named.Name)...)
 }
 
-// ImportState imports a topic by its name.
 func (r *topicResource) ImportState(
 	ctx context.Context,
 	req resource.ImportStateRequest,
@@ -121,7 +119,6 @@ func (r *topicResource) ImportState(
 	r.importState(ctx, "name", req, resp)
 }
 
-// ImportState imports the tiered settings of a topic by its name.
 func (r *tieredStorageResource) ImportState(
 	ctx context.Context,
 	req resource.ImportStateRequest,
@@ -130,7 +127,7 @@ func (r *tieredStorageResource) ImportState(
 	r.importState(ctx, "topic", req, resp)
 }
 
-// called is a topic's name in a message, where it may not be known yet.
+// called returns the subject of a message about a topic whose name may be unknown.
 func called(name types.String) string {
 	if name.IsUnknown() {
 		return "The topic"
@@ -138,7 +135,6 @@ func called(name types.String) string {
 	return "Topic " + name.String()
 }
 
-// validateName refuses what cannot be a topic's name.
 func validateName(at path.Path, name types.String) diag.Diagnostics {
 	if name.IsNull() || name.IsUnknown() {
 		return nil
@@ -150,9 +146,8 @@ func validateName(at path.Path, name types.String) diag.Diagnostics {
 	return nil
 }
 
-// secondCallOfReplacement tells the creation that follows a deletion in a replacement from any other. Terraform plans a
-// replacement twice, first over the prior state, and hands what the first call leaves in the private data to the
-// second.
+// secondCallOfReplacement reports whether this call plans the create half of a replacement. Terraform plans a
+// replacement twice, first with the prior state, and passes the first call's private state to the second.
 func secondCallOfReplacement(
 	ctx context.Context,
 	req resource.ModifyPlanRequest,
@@ -167,5 +162,5 @@ func secondCallOfReplacement(
 	if mark != nil {
 		resp.Diagnostics.Append(resp.Private.SetKey(ctx, key, nil)...)
 	}
-	return mark != nil && req.State.Raw.IsNull() // an update leaves its mark in the state
+	return mark != nil && req.State.Raw.IsNull() // the marker of an update is saved in the state
 }

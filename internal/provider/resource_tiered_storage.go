@@ -25,19 +25,18 @@ var (
 	_ resource.ResourceWithValidateConfig = (*tieredStorageResource)(nil)
 )
 
-// tieredStorageResource manages the tiered settings of a topic that exists apart from it.
+// tieredStorageResource manages the tiered storage settings of an existing topic.
 type tieredStorageResource struct {
 	resourceBase
 }
 
-// referToTopic is how Terraform learns which of a topic's two resources to apply first.
+// referToTopic explains how to make Terraform apply the topic first.
 const referToTopic = "If this configuration creates the topic, refer to it:\n  topic = kafkastorage_topic.NAME.name"
 
 func newTieredStorageResource() resource.Resource {
 	return &tieredStorageResource{resourceBase{name: "topic_tiered_storage"}}
 }
 
-// ValidateConfig checks the topic's name.
 func (r *tieredStorageResource) ValidateConfig(
 	ctx context.Context,
 	req resource.ValidateConfigRequest,
@@ -48,7 +47,7 @@ func (r *tieredStorageResource) ValidateConfig(
 	resp.Diagnostics.Append(validateName(path.Root("topic"), config.Topic)...)
 }
 
-// topic is the topic's name; "" where there is none, or it is not known yet.
+// topic returns the topic name, or "" if m is nil or the name is unknown.
 func (m *tieredStorageModel) topic() string {
 	if m == nil {
 		return ""
@@ -56,13 +55,13 @@ func (m *tieredStorageModel) topic() string {
 	return m.Topic.ValueString()
 }
 
-// disable is what a delete sends: tiered storage off, and the topic's own tiered settings removed.
+// disable returns the change that Delete sends: it disables tiered storage and removes the related overrides.
 func (c *cluster) disable(live plan.State, mayDeleteRemote bool) plan.Tiers {
 	held, asked := heldTiers(live.Own, live.Settings), topicconfig.Settings{topicconfig.RemoteStorageEnable: "false"}
 	return c.DiffTiers(live, held, asked, nil, mayDeleteRemote)
 }
 
-// Create sends the settings to the topic. Nothing is sent where they are so already.
+// Create sends the settings that the topic does not have yet.
 func (r *tieredStorageResource) Create(ctx context.Context, req resource.CreateRequest, resp *resource.CreateResponse) {
 	var config tieredStorageModel
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &config)...)
@@ -82,7 +81,7 @@ func (r *tieredStorageResource) Create(ctx context.Context, req resource.CreateR
 	resp.Diagnostics.Append(resp.State.Set(ctx, &config)...)
 }
 
-// Read brings the state to what the process's first reading shows.
+// Read refreshes the state from the snapshot.
 func (r *tieredStorageResource) Read(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse) {
 	var state tieredStorageModel
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
@@ -107,7 +106,7 @@ func (r *tieredStorageResource) Read(ctx context.Context, req resource.ReadReque
 	}
 }
 
-// Update sends what differs from the topic as it is now.
+// Update sends the settings that differ from the topic's current ones.
 func (r *tieredStorageResource) Update(ctx context.Context, req resource.UpdateRequest, resp *resource.UpdateResponse) {
 	var config tieredStorageModel
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &config)...)
@@ -126,7 +125,7 @@ func (r *tieredStorageResource) Update(ctx context.Context, req resource.UpdateR
 	resp.Diagnostics.Append(resp.State.Set(ctx, &config)...)
 }
 
-// apply makes the topic what the plan says, and completes the plan.
+// apply writes the planned settings and fills in the computed attributes.
 func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorageModel) diag.Diagnostics {
 	s, name := r.session, config.topic()
 	c, err := s.open(ctx)
@@ -168,8 +167,8 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 	return nil
 }
 
-// Delete disables tiered storage where its loss was agreed to, and removes the topic's own tiered settings. It looks at
-// the topic first: a taint and -replace do not tell at plan that they delete.
+// Delete disables tiered storage and removes the related overrides. It checks consent again, because the provider sees
+// no deletion when Terraform plans a taint or -replace.
 func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteRequest, resp *resource.DeleteResponse) {
 	var state tieredStorageModel
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
@@ -187,7 +186,7 @@ func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteR
 	defer cancel()
 	topic, err := s.client.Reread(ctx, name)
 	if kafka.IsUnknownTopic(err) {
-		return // and its tiers with it
+		return // the settings were deleted with the topic
 	}
 	var problems []problem.Problem
 	live := stateOf(topic, c.NewTopic.Settings)

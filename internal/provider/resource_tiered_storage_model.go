@@ -24,7 +24,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// tieredStorageModel is a topic's tiered storage as Terraform holds it.
 type tieredStorageModel struct {
 	ID                  types.String   `tfsdk:"id"`
 	Topic               types.String   `tfsdk:"topic"`
@@ -38,7 +37,6 @@ type tieredStorageModel struct {
 	Timeouts            timeouts.Value `tfsdk:"timeouts"`
 }
 
-// Schema describes the resource.
 func (r *tieredStorageResource) Schema(ctx context.Context, _ resource.SchemaRequest, resp *resource.SchemaResponse) {
 	const retention = " `-2` means the topic's total retention, and `-1` means unlimited. Default: inherited from " +
 		"the cluster."
@@ -107,7 +105,7 @@ func (r *tieredStorageResource) Schema(ctx context.Context, _ resource.SchemaReq
 	}
 }
 
-// tieredAttributes are the attributes by the settings that they stand for.
+// tieredAttributes maps Kafka settings to attribute names.
 var tieredAttributes = map[string]string{
 	topicconfig.RemoteStorageEnable:  "enabled",
 	topicconfig.LocalRetentionMs:     "local_retention_ms",
@@ -115,7 +113,7 @@ var tieredAttributes = map[string]string{
 	topicconfig.RemoteLogCopyDisable: "copy_disabled",
 }
 
-// tieredAttribute is where a problem is in the resource. What belongs to the topic itself is shown there.
+// tieredAttribute returns the attribute path for a problem. Settings without an attribute are reported at topic.
 func tieredAttribute(at string) path.Path {
 	if name, ok := tieredAttributes[at]; ok {
 		return path.Root(name)
@@ -123,7 +121,7 @@ func tieredAttribute(at string) path.Path {
 	return path.Root("topic")
 }
 
-// settings are those that the model asks for. An attribute that is left out is no setting of the topic's own.
+// settings returns the configured overrides, omitting null attributes.
 func (m *tieredStorageModel) settings() (settings topicconfig.Settings, unknown map[string]bool) {
 	settings, unknown = topicconfig.Settings{}, map[string]bool{}
 	switches := map[string]types.Bool{
@@ -149,8 +147,8 @@ func (m *tieredStorageModel) settings() (settings topicconfig.Settings, unknown 
 	return settings, unknown
 }
 
-// heldTiers are the tiered settings of a live topic as the resource shows them: whether it is tiered, whoever says so,
-// and what the topic itself sets.
+// heldTiers returns the settings that the resource manages: the effective remote.storage.enable, and the topic's
+// overrides of the others.
 func heldTiers(own, inForce topicconfig.Settings) topicconfig.Settings {
 	held := topicconfig.Settings{topicconfig.RemoteStorageEnable: strconv.FormatBool(inForce.IsTiered())}
 	for key := range tieredAttributes {
@@ -161,7 +159,7 @@ func heldTiers(own, inForce topicconfig.Settings) topicconfig.Settings {
 	return held
 }
 
-// fill brings the model to what the cluster has.
+// fill updates the model from an existing topic.
 func (m *tieredStorageModel) fill(c *cluster, topic kafka.Topic) {
 	held := heldTiers(topic.Overrides(), topic.Effective())
 	number := func(key string) types.Int64 {
@@ -181,7 +179,6 @@ func (m *tieredStorageModel) fill(c *cluster, topic kafka.Topic) {
 	m.setReservation(c.reserved(topic))
 }
 
-// setReservation fills the computed values: what each tier can hold.
 func (m *tieredStorageModel) setReservation(reserved reservation.Reservation) {
 	m.ReservedBytes, m.RemoteReservedBytes = tfvalue.Amount(reserved.Amount()), tfvalue.Amount(reserved.Remote)
 }

@@ -31,7 +31,7 @@ var (
 	_ resource.ResourceWithValidateConfig = (*topicResource)(nil)
 )
 
-// defaultTimeout is how long a create, update or delete may take.
+// defaultTimeout applies to each create, update and delete.
 const defaultTimeout = 5 * time.Minute
 
 // topicResource manages one Kafka topic.
@@ -43,7 +43,7 @@ func newTopicResource() resource.Resource {
 	return &topicResource{resourceBase{name: "topic"}}
 }
 
-// ValidateConfig checks what needs no cluster: the name, and that every setting has a value that some Kafka accepts.
+// ValidateConfig checks the name and the setting values, which needs no cluster.
 func (r *topicResource) ValidateConfig(
 	ctx context.Context,
 	req resource.ValidateConfigRequest,
@@ -62,7 +62,6 @@ func (r *topicResource) ValidateConfig(
 	}
 }
 
-// newTopic is what is sent to create a topic.
 func newTopic(topic plan.Topic) kafka.NewTopic {
 	return kafka.NewTopic{
 		Name: topic.Name, Partitions: cmp.Or(topic.Partitions, tfvalue.ClusterDefault),
@@ -70,8 +69,8 @@ func newTopic(topic plan.Topic) kafka.NewTopic {
 	}
 }
 
-// Create creates the topic. A topic that exists afterwards always comes back as state, with a warning where something
-// is wrong with it: with an error Terraform would mark it as tainted, and the next apply would delete it.
+// Create creates or adopts the topic. Once a topic has been created, problems are only warnings: after an error,
+// Terraform would taint it and the next apply would delete it.
 func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, resp *resource.CreateResponse) {
 	var config topicModel
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &config)...)
@@ -95,7 +94,7 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	case kafka.IsTopicExists(err) && !deleted && r.mayAdopt(c, name):
 		topic, err = r.adopt(ctx, c, &config)
 		if err != nil {
-			topic = kafka.Topic{} // it was there before Terraform knew it: no state, so nothing can delete it
+			topic = kafka.Topic{} // save no state, so that Terraform cannot taint and delete it
 		}
 	case topic.Name != "":
 		s.reporter.recordChange(ctx, "created", name)
@@ -116,7 +115,7 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	resp.Diagnostics.Append(resp.State.Set(ctx, &config)...)
 }
 
-// fillCreated completes a plan with what only the created topic shows.
+// fillCreated sets the attributes that were unknown until the topic was created.
 func (m *topicModel) fillCreated(c *cluster, topic kafka.Topic) {
 	m.ID, m.TopicID = types.StringValue(topic.Name), types.StringValue(topic.ID)
 	if m.Partitions.IsUnknown() {
@@ -130,8 +129,8 @@ func (m *topicModel) fillCreated(c *cluster, topic kafka.Topic) {
 	}
 }
 
-// takesOver says whether an adopted topic's own setting is the configuration's from now on. What that does not list is
-// removed at once, as after an import: the next plan would do so.
+// takesOver reports whether the resource manages an override of an adopted topic. Managed overrides that config omits
+// are removed during adoption, because the next plan would remove them anyway.
 func takesOver(key string, wanted topicconfig.Settings) bool {
 	_, listed := wanted[key]
 	return listed || manages(key, wanted, false)
@@ -144,7 +143,7 @@ func (r *topicResource) mayAdopt(c *cluster, name string) bool {
 	return r.session.settings.AdoptExisting && (wasChecked || !r.session.settings.DataLossProtection)
 }
 
-// adopt makes an existing topic what the plan asks for, by the writes of an update.
+// adopt updates an existing topic to match the plan.
 func (r *topicResource) adopt(ctx context.Context, c *cluster, config *topicModel) (kafka.Topic, error) {
 	s, name := r.session, config.name()
 	live, err := s.client.Reread(ctx, name)
@@ -168,7 +167,7 @@ func (r *topicResource) adopt(ctx context.Context, c *cluster, config *topicMode
 	return live, nil
 }
 
-// write does one step of an update.
+// write sends one step of an update.
 func (r *topicResource) write(ctx context.Context, name string, step plan.Step) error {
 	client := r.session.client
 	switch {
@@ -180,7 +179,7 @@ func (r *topicResource) write(ctx context.Context, name string, step plan.Step) 
 	return client.Change(ctx, name, step.Settings)
 }
 
-// Read brings the state to what the process's first reading shows.
+// Read refreshes the state from the snapshot.
 func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse) {
 	var state topicModel
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
@@ -188,7 +187,7 @@ func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp
 	c, err := s.open(ctx)
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, state.Name)...)
 	if resp.Diagnostics.HasError() || s.settings.Unknown {
-		return // where the cluster is may not be known yet: the state stays as it is
+		return // keep the state while the cluster's address is unknown
 	}
 	s.topics.noteRead(state.name())
 	if err != nil {
@@ -206,7 +205,7 @@ func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp
 		topic.ID = s.guard.refreshID(ctx, c, &state, resp)
 		if had := state.ReplicationFactor.ValueInt64(); had > 0 && had != topic.ReplicationFactor &&
 			s.moving(ctx, topic.Name) {
-			topic.ReplicationFactor = had // while replicas move, metadata shows old and new ones together
+			topic.ReplicationFactor = had // during a reassignment, metadata lists both old and new replicas
 		}
 		before := state
 		if state.fill(c, topic); !reflect.DeepEqual(state, before) {
@@ -215,8 +214,7 @@ func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp
 	}
 }
 
-// Update changes the topic in place, step by step. Each step that is done goes into the state, so that a later one that
-// fails hides nothing.
+// Update changes the topic in place. If a step fails, the state records the steps that succeeded.
 func (r *topicResource) Update(ctx context.Context, req resource.UpdateRequest, resp *resource.UpdateResponse) {
 	var config, state topicModel
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &config)...)
@@ -253,7 +251,7 @@ func (r *topicResource) Update(ctx context.Context, req resource.UpdateRequest, 
 	resp.Diagnostics.Append(resp.State.Set(ctx, &config)...)
 }
 
-// apply brings a state one step closer to the plan.
+// apply records a completed step in the state.
 func (m *topicModel) apply(step plan.Step, config topicModel) {
 	switch {
 	case step.Partitions > 0:
@@ -266,7 +264,7 @@ func (m *topicModel) apply(step plan.Step, config topicModel) {
 	elements := map[string]attr.Value{}
 	maps.Copy(elements, m.Config.Elements())
 	for key := range step.Settings.Set {
-		if value, listed := config.Config.Elements()[key]; listed { // the consent to delete remote data is in no map
+		if value, listed := config.Config.Elements()[key]; listed { // skips the implicit delete-on-disable flag
 			elements[key] = value
 		}
 	}

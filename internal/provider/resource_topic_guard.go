@@ -23,11 +23,11 @@ type topicGuard struct {
 	foreign sync.Map
 }
 
-// checkNames refuses a plan in which one resource leaves a name and another takes it. before and after are the names
-// that one resource has and gets; "" is none. what is the resource, in words.
+// checkNames rejects a plan in which one resource gives up a name and another takes it. before and after are this
+// resource's prior and planned names, or "". what describes the resource in the message.
 func (g *topicGuard) checkNames(n *nameUse, what, before, after string) []problem.Problem {
 	if after == "" && (n.wasCreated(before) || g.session.client != nil && !g.session.client.Exists(before)) {
-		return nil // the new resource has the topic already, or it is gone
+		return nil // the new resource already has the topic, or it no longer exists
 	}
 	if before == after {
 		after = ""
@@ -45,7 +45,7 @@ const howToMove = "\n  moved {\n    from = OLD_ADDRESS\n    to   = NEW_ADDRESS\n
 	"If count indexes shifted, or two resources swapped names, use terraform state mv.\n" +
 	"To destroy everything: terraform destroy -refresh=false"
 
-// usedTwice is a name that would have two resources.
+// usedTwice returns the error for a name that two resources use. Only the first one includes the full fix.
 func (g *topicGuard) usedTwice(what, name string) []problem.Problem {
 	found := problem.Errorf("name", "Topic is managed by two resources",
 		"One resource could delete the %s %q while another one manages it.\n"+
@@ -56,8 +56,8 @@ func (g *topicGuard) usedTwice(what, name string) []problem.Problem {
 	return []problem.Problem{found}
 }
 
-// checkNew refuses to take over a topic that exists and is not this resource's: without adopt_existing, and always
-// where the resource leaves another topic for it.
+// checkNew rejects creating a topic that already exists, unless the resource replaces or adopts it. A resource whose
+// name changes never adopts a topic.
 func (g *topicGuard) checkNew(ctx context.Context, before, after string) []problem.Problem {
 	if after == "" || after == before || g.session.client == nil || !g.session.client.Exists(after) {
 		return nil
@@ -103,7 +103,8 @@ func (g *topicGuard) markReplacement(ctx context.Context, name string) {
 	}
 }
 
-// topicExists is the creation of what is there already. more is another way to get there, with its cure.
+// topicExists returns the error for creating an existing topic. more is an optional line with another cause and its
+// fix.
 func topicExists(name, more string) problem.Problem {
 	return problem.Errorf("name", "Topic already exists",
 		"Topic %q exists in the cluster, but not in the state.\n"+
@@ -114,7 +115,7 @@ func topicExists(name, more string) problem.Problem {
 			"    id = %[1]q\n  }\nTo destroy the other resources: terraform destroy -refresh=false", name, more)
 }
 
-// checkCollision refuses two topics of one plan whose names are the same to Kafka.
+// checkCollision rejects two planned topics whose names differ only in periods and underscores.
 func (g *topicGuard) checkCollision(name string) []problem.Problem {
 	other, _ := g.metricNames.LoadOrStore(topicconfig.MetricName(name), name)
 	if other == name {
@@ -125,9 +126,9 @@ func (g *topicGuard) checkCollision(name string) []problem.Problem {
 			"underscores. Rename one of them.", name, other)}
 }
 
-// checkCurrent refuses to change a topic that is no longer what the plan was made for. Terraform refreshes no resource
-// in an apply; where this process has read the topic, the state is what the cluster has. What a topic reserves also
-// follows its tiered resource, and its replicas a move that an earlier run has begun.
+// checkCurrent rejects updating a topic that has drifted since the plan, because Terraform does not refresh during
+// apply. It ignores the reservation and the replication factor, which the tiered storage resource or an earlier
+// reassignment can change.
 func (g *topicGuard) checkCurrent(c *cluster, state *topicModel) []problem.Problem {
 	live, isLive := c.snapshot.Topics[state.name()]
 	if g.session.topics.wasRead(state.name()) {
@@ -157,14 +158,13 @@ func (g *topicGuard) checkCurrent(c *cluster, state *topicModel) []problem.Probl
 	return planAgain(state.name(), "now has "+strings.Join(changed, ", "))
 }
 
-// planAgain is a change that was planned for another topic than the cluster has now.
 func planAgain(name, what string) []problem.Problem {
 	return []problem.Problem{problem.Errorf("name", "Topic has changed since the plan",
 		"Topic %q %s. Plan again, without -refresh=false, so that Terraform detects the drift.", name, what)}
 }
 
-// checkDelete refuses to delete a topic that is protected, or that Kafka depends on. Terraform tells at plan neither of
-// a taint nor of -replace that they delete, so Delete checks again. c is nil where the cluster cannot be asked.
+// checkDelete rejects deleting a protected, internal or unmanaged topic. Delete calls it again, because the provider
+// sees no deletion when Terraform plans a taint or -replace. c is nil if the cluster is unknown or unreachable.
 func (g *topicGuard) checkDelete(ctx context.Context, c *cluster, state *topicModel) []problem.Problem {
 	name := state.name()
 	protected := g.session.settings.DeletionProtection
@@ -186,7 +186,7 @@ func (g *topicGuard) checkDelete(ctx context.Context, c *cluster, state *topicMo
 	return append(c.CheckDelete(name), g.checkDeletePermission(ctx, c, name)...)
 }
 
-// notInState is the deletion of a topic that only has the name of the state's.
+// notInState returns the error for deleting a different topic of the same name.
 func (g *topicGuard) notInState(c *cluster, name string) []problem.Problem {
 	found := problem.Errorf("", "Topic identity does not match the state",
 		"Topic %q in cluster %s is not the topic that this state manages, so the provider does not delete it.",

@@ -28,7 +28,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// topicModel is a topic as Terraform holds it.
 type topicModel struct {
 	ID                 types.String   `tfsdk:"id"`
 	Name               types.String   `tfsdk:"name"`
@@ -135,7 +134,7 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 	}
 }
 
-// topicAttribute is where a problem is in the resource: an attribute, or a setting of config.
+// topicAttribute returns the path for a problem: a top-level attribute or an element of config.
 func topicAttribute(at string) path.Path {
 	if slices.Contains([]string{"name", "partitions", "replication_factor", "config"}, at) {
 		return path.Root(at)
@@ -143,7 +142,7 @@ func topicAttribute(at string) path.Path {
 	return path.Root("config").AtMapKey(at)
 }
 
-// name is the topic's name; "" where there is no topic, or the name is not known yet.
+// name returns the topic name, or "" if m is nil or the name is unknown.
 func (m *topicModel) name() string {
 	if m == nil {
 		return ""
@@ -151,7 +150,6 @@ func (m *topicModel) name() string {
 	return m.Name.ValueString()
 }
 
-// topic is the model as plans take it.
 func (m *topicModel) topic() plan.Topic {
 	settings, unknown := settingsOf(m.Config)
 	attributes := map[string]attr.Value{
@@ -171,8 +169,8 @@ func (m *topicModel) topic() plan.Topic {
 	}
 }
 
-// settingsOf reads a config map. Null elements count as not written. unknown lists the settings whose values are not
-// known yet, or "config" where the map itself is not.
+// settingsOf converts a config map, ignoring null elements. unknown contains the keys with unknown values, or "config"
+// if the whole map is unknown.
 func settingsOf(config types.Map) (settings topicconfig.Settings, unknown map[string]bool) {
 	settings, unknown = topicconfig.Settings{}, map[string]bool{}
 	if config.IsUnknown() {
@@ -191,7 +189,7 @@ func settingsOf(config types.Map) (settings topicconfig.Settings, unknown map[st
 	return settings, unknown
 }
 
-// complete fills a configuration to a plan, with the counts that the topic gets.
+// complete turns a configuration into a plan by setting the computed attributes.
 func (m *topicModel) complete(state *topicModel, after plan.Topic) {
 	count := func(value *types.Int64, name string, planned int64) {
 		if value.IsNull() && after.Unknown[name] {
@@ -209,9 +207,8 @@ func (m *topicModel) complete(state *topicModel, after plan.Topic) {
 	}
 }
 
-// keepSpelling takes over the state's config where nothing but the spelling of values differs, so that there is nothing
-// to apply. Beside another change the configuration's has to stay: Terraform plans again in the apply, and holds the
-// two plans together.
+// keepSpelling suppresses the diff if only the spelling of config values differs from the state. If anything else
+// changes, the configured spelling must stay, because Terraform plans again during apply and compares the two plans.
 func (m *topicModel) keepSpelling(state *topicModel) {
 	same := *m
 	same.Config = state.Config
@@ -220,12 +217,11 @@ func (m *topicModel) keepSpelling(state *topicModel) {
 	}
 }
 
-// setReservation fills the two computed values of the reserved-size rule.
 func (m *topicModel) setReservation(reserved reservation.Reservation) {
 	m.ReservedBytes, m.ReservationSummary = tfvalue.Amount(reserved.Amount()), types.StringValue(reserved.String())
 }
 
-// fill brings the model to what the cluster has.
+// fill updates the model from an existing topic.
 func (m *topicModel) fill(c *cluster, topic kafka.Topic) {
 	imported := m.Partitions.IsNull()
 	m.ID, m.Name, m.TopicID = types.StringValue(topic.Name), types.StringValue(topic.Name), types.StringValue(topic.ID)
@@ -237,9 +233,8 @@ func (m *topicModel) fill(c *cluster, topic kafka.Topic) {
 	m.setReservation(c.reserved(topic))
 }
 
-// mergeConfig brings the map of a state to what the topic sets itself. A value that means the same keeps the user's
-// spelling, null elements stay, and a map without elements stays as it was, null or empty, so that nothing of that
-// plans a change.
+// mergeConfig refreshes config from the topic's overrides. To avoid spurious diffs, it preserves the spelling of
+// equivalent values, null elements, and the difference between a null and an empty map.
 func mergeConfig(prior types.Map, topic kafka.Topic, imported bool) types.Map {
 	written, _ := settingsOf(prior)
 	elements := map[string]attr.Value{}
@@ -254,7 +249,7 @@ func mergeConfig(prior types.Map, topic kafka.Topic, imported bool) types.Map {
 		case listed && entry.HidesOverride(key, value):
 			elements[key] = types.StringValue(value)
 		case !entry.Override || !listed && (entry.ReadOnly || entry.Sensitive || !manages(key, written, imported)):
-			// inherited, or somebody else's
+			// The setting is inherited or managed elsewhere.
 		case entry.Sensitive, topicconfig.Equal(key, value, entry.Value),
 			topicconfig.EqualAs(entry.Type, key, value, entry.Value):
 			elements[key] = types.StringValue(value) // brokers do not show sensitive values
@@ -268,8 +263,8 @@ func mergeConfig(prior types.Map, topic kafka.Topic, imported bool) types.Map {
 	return types.MapValueMust(types.StringType, elements)
 }
 
-// manages says whether a setting that the config does not list is still the config's to show and to remove. Throttles
-// belong to whoever moves replicas, and tiered settings to the tiered resource until config lists
+// manages reports whether an override that config omits counts as drift. Replication throttles belong to whoever runs a
+// reassignment. Tiered storage settings belong to the tiered storage resource, unless config lists
 // remote.storage.enable.
 func manages(key string, written topicconfig.Settings, imported bool) bool {
 	switch {

@@ -12,8 +12,8 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 )
 
-// movable are the topic resources of other providers that a moved block can turn into ours, with the attributes that
-// have the topic's name and its protection from deletion.
+// movable lists the resource types that a moved block can convert, with their attributes for the topic name and
+// deletion protection.
 var movable = map[string]struct{ name, protection string }{
 	// https://registry.terraform.io/providers/Mongey/kafka/latest/docs/resources/topic
 	"kafka_topic": {name: "name"},
@@ -27,18 +27,18 @@ var movable = map[string]struct{ name, protection string }{
 	"ibm_event_streams_topic": {name: "name"},
 	// https://registry.terraform.io/providers/aliyun/alicloud/latest/docs/resources/alikafka_topic
 	"alicloud_alikafka_topic": {name: "topic"},
-	// One that a second moved block moves on, before the first has been applied.
+	// For chained moved blocks that are applied together.
 	"kafkastorage_topic": {name: "name", protection: "deletion_protection"},
 }
 
-// MoveState turns topics of other providers into ours.
+// MoveState converts topic resources of other providers.
 func (r *topicResource) MoveState(context.Context) []resource.StateMover {
 	return []resource.StateMover{{StateMover: moveTopic}}
 }
 
-// moveTopic keeps what the cluster does not know, and Terraform reads the rest, as after an import. The old settings
-// would add nothing: states of the old SDK do not even tell an empty map from none. It does not look at the provider's
-// address, because mirrors and forks have others. Where it sets nothing, the framework reports that.
+// moveTopic keeps only the name and deletion protection; the refresh reads the rest, as after an import. The old config
+// is of no use, because SDKv2 state does not distinguish an empty map from null. The source provider's address is
+// ignored, to support mirrors and forks. If no state is set, the framework reports an unsupported move.
 func moveTopic(ctx context.Context, req resource.MoveStateRequest, resp *resource.MoveStateResponse) {
 	source := movable[req.SourceTypeName]
 	var old map[string]any

@@ -256,7 +256,7 @@ func (p *topicPlanner) checkReassignment(ctx context.Context) []problem.Problem 
 	if factor <= 0 || c.snapshot.Topics[name].MostReplicas == factor || s.applies() {
 		return nil
 	}
-	moves, _ := s.client.Moves(ctx) // not everybody may list them
+	moves, _ := s.client.Moves(ctx) // the principal may lack permission to list them
 	for _, move := range moves[name] {
 		if target := len(move.Target); int64(target) != factor {
 			return []problem.Problem{problem.Warnf("replication_factor", "Partition reassignment is still in progress",

@@ -124,7 +124,7 @@ func checkIgnoredSettings(c *cluster, change plan.Change) []problem.Problem {
 	return problems
 }
 
-// probe asks for one step of an update with validate-only.
+// probe sends one step of an update as a validate-only request.
 func (v *brokerValidator) probe(ctx context.Context, name string, step plan.Step) error {
 	switch {
 	case step.Partitions > 0:
@@ -135,7 +135,7 @@ func (v *brokerValidator) probe(ctx context.Context, name string, step plan.Step
 	return v.session.client.ProbeChange(ctx, name, step.Settings)
 }
 
-// validateSettings is the same for settings of a topic that another resource manages.
+// validateSettings validates a config change of the tiered storage resource.
 func (v *brokerValidator) validateSettings(
 	ctx context.Context, c *cluster, name string, settings topicconfig.Change,
 ) []problem.Problem {
@@ -152,8 +152,7 @@ func (v *brokerValidator) validateSettings(
 	return []problem.Problem{v.session.reporter.rejection(err, "change", name, settings)}
 }
 
-// notValidated says, once, that the cluster has not seen every change of the plan: because of its answer, or because
-// the user may only read.
+// notValidated warns once that broker validation was skipped. The cause is nil if the credentials are read-only.
 func (v *brokerValidator) notValidated(answer error) []problem.Problem {
 	const title = "The cluster did not validate the whole plan"
 	if v.session.settings.PlanValidation == providerconfig.ValidateOffline || !v.session.reporter.isFirst(title) {
@@ -170,8 +169,8 @@ func (v *brokerValidator) notValidated(answer error) []problem.Problem {
 	return []problem.Problem{{Severity: problem.Advice, Title: title, Detail: detail}}
 }
 
-// isEnabled says whether plans are validated by the cluster: not offline, and not with credentials that only read,
-// because all that they would learn is what they may not do. Nobody applies with such credentials.
+// isEnabled reports whether to send validate-only requests. Read-only credentials are only used for planning, and would
+// get nothing but authorization errors.
 func (v *brokerValidator) isEnabled(c *cluster) bool {
 	return v.session.settings.PlanValidation != providerconfig.ValidateOffline && !c.snapshot.ReadOnly
 }

@@ -23,14 +23,13 @@ const (
 		"that begin with `__`. Default: `false`."
 )
 
-// topicFilter selects topics by name, for the data source of many topics and for list blocks.
+// topicFilter selects topics by name for the topics data source and the list resources.
 type topicFilter struct {
 	prefix          string
 	regex           *regexp.Regexp
 	includeInternal bool
 }
 
-// newTopicFilter reads the attributes of a filter.
 func newTopicFilter(prefix, regex types.String, includeInternal types.Bool) (topicFilter, diag.Diagnostics) {
 	compiled, err := regexp.Compile(regex.ValueString())
 	if err != nil {
@@ -39,7 +38,7 @@ func newTopicFilter(prefix, regex types.String, includeInternal types.Bool) (top
 	return topicFilter{prefix.ValueString(), compiled, includeInternal.ValueBool()}, nil
 }
 
-// choose keeps the names that pass.
+// choose returns the names that match.
 func (f topicFilter) choose(c *cluster, names []string) []string {
 	var chosen []string
 	for _, name := range names {
@@ -51,22 +50,18 @@ func (f topicFilter) choose(c *cluster, names []string) []string {
 	return chosen
 }
 
-// regularExpression validates a regular expression.
 type regularExpression struct{}
 
 var _ validator.String = regularExpression{}
 
-// Description says what is wanted.
 func (regularExpression) Description(context.Context) string {
 	return "must be an RE2 regular expression, such as ^orders\\."
 }
 
-// MarkdownDescription says what is wanted.
 func (v regularExpression) MarkdownDescription(ctx context.Context) string {
 	return v.Description(ctx)
 }
 
-// ValidateString checks a value that is known.
 func (regularExpression) ValidateString(
 	_ context.Context,
 	req validator.StringRequest,

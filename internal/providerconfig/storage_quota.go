@@ -12,7 +12,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
-// enforcement reads the one setting whose variable overrides the configuration: it is the emergency switch.
+// enforcement reads the only setting whose environment variable takes precedence, so that it works as an emergency
+// override.
 func (r *settingsReader) enforcement(settings *Settings) {
 	const argument = "storage_quota.enforcement"
 	settings.configured, settings.EnforcementSource = storagelimit.Error, FromDefault
@@ -26,7 +27,7 @@ func (r *settingsReader) enforcement(settings *Settings) {
 	}
 }
 
-// accounting decides what is compared with the limit: where no capacity is set, the brokers' disks.
+// accounting selects and validates the accounting method. Without a capacity, it defaults to measured.
 func (r *settingsReader) accounting(settings *Settings) {
 	const argument = "storage_quota.accounting"
 	limits, platform := &settings.Quota, settings.Platform
@@ -64,7 +65,7 @@ func (r *settingsReader) accounting(settings *Settings) {
 	}
 }
 
-// EnforcementWeakened says that the environment allows what the configuration would refuse.
+// EnforcementWeakened reports whether the environment makes enforcement less strict than the configuration.
 func (s Settings) EnforcementWeakened() bool {
 	return s.Quota.HasLimit() && s.EnforcementSource == FromEnvironment &&
 		s.Quota.Enforcement.WeakerThan(s.configured)

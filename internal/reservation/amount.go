@@ -9,13 +9,13 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// Amount is a number of bytes or unbounded. The zero Amount is no bytes.
+// Amount is either a number of bytes or unbounded. The zero value is 0 bytes.
 type Amount struct {
 	bytes     int64
 	unbounded bool
 }
 
-// Unbounded is the Amount of a topic that nothing bounds.
+// Unbounded is the Amount of a topic without a size limit.
 var Unbounded = Amount{unbounded: true}
 
 // Bytes returns the Amount of n bytes.
@@ -23,8 +23,7 @@ func Bytes(n int64) Amount {
 	return Amount{bytes: n}
 }
 
-// Max returns the largest amount; unbounded is above every number. Without
-// amounts it is no bytes.
+// Max returns the largest amount, or 0 bytes if there are none. Unbounded is larger than any number.
 func Max(amounts ...Amount) Amount {
 	var largest Amount
 	for _, a := range amounts {
@@ -36,13 +35,12 @@ func Max(amounts ...Amount) Amount {
 	return largest
 }
 
-// Bounded returns the bytes; ok is false when the amount is unbounded, and the
-// number then means nothing.
+// Bounded returns the number of bytes, or false if the amount is unbounded.
 func (a Amount) Bounded() (bytes int64, ok bool) {
 	return a.bytes, !a.unbounded
 }
 
-// String prints the amount for people: "1.5 GiB" or "unbounded".
+// String returns a readable size such as "1.5 GiB", or "unbounded".
 func (a Amount) String() string {
 	if a.unbounded {
 		return "unbounded"

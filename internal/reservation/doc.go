@@ -1,30 +1,21 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package reservation turns a topic's settings into the bytes that the topic may
-// come to occupy: its reservation.
+// Package reservation computes a topic's reserved size: the storage that its settings allow it to occupy.
 //
-// The rule is the one that IBM Event Streams publishes under "understanding
-// reserved disk usage" (wording of March 2024). For one partition:
+// IBM Event Streams publishes the rule in "Understanding reserved disk usage" (March 2024). One partition reserves:
 //
-//	cleanup.policy is exactly compact:   1 GiB, whatever the rest says
-//	else, retention.bytes is bounded:    retention.bytes + segment.bytes
-//	                                     + 2 × segment.index.bytes × (floor(retention.bytes / segment.bytes) + 1)
-//	else:                                unbounded
+//	if cleanup.policy is only compact: 1 GiB
+//	if retention.bytes is finite:      retention.bytes + segment.bytes
+//	                                   + 2 × segment.index.bytes × (floor(retention.bytes / segment.bytes) + 1)
+//	otherwise:                         unbounded
 //
-// A topic reserves that once for each partition and, where the [Platform] sells
-// raw disk and not usable storage, once for each replica. The rounded examples on
-// the vendor's page leave the index term out; the rule is followed here, not the
-// examples.
+// This is multiplied by the number of partitions and, if the [Platform] provides raw disk space, by the replication
+// factor. IBM's rounded examples omit the index term; this package follows the formula.
 //
-// A topic whose closed segments move to a remote tier charges the local tier: its
-// local limit takes the place of retention.bytes. What the remote tier may come to
-// hold is reported beside it, never charged: for each partition retention.bytes +
-// segment.bytes, once and without indexes.
+// For a tiered topic, local retention replaces retention.bytes. The remote tier is reported separately and does not
+// count: it stores one copy of up to retention.bytes + segment.bytes per partition, without indexes.
 //
-// [Of] is a pure function from effective settings to a [Reservation] with all its
-// parts, so that an error message, a data source and a function print the same
-// numbers. Arithmetic is on big integers and comes back as int64, never as a wrap.
-// "No bound" is a state ([Reservation.Unbounded]), never a number.
-// [FitRetention] finds the largest retention that fits.
+// [Of] returns all components of the result, so that diagnostics, data sources and functions show the same numbers. It
+// uses big integers, so results never overflow. [FitRetention] finds the largest retention that fits a limit.
 package reservation

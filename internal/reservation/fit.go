@@ -25,7 +25,7 @@ func FitRetention(
 		return "", 0, false
 	}
 	limit, err := limitOf(platform, policy, topic.Settings, retention)
-	if limit.tiered { // a limit of its own for the local tier loses no data
+	if limit.tiered { // lowering only the local retention loses no data
 		local := topicconfig.Settings{topicconfig.LocalRetentionBytes: "0"}.Over(topic.Settings)
 		if own, err := limitOf(platform, policy, local, retention); err == nil &&
 			own.key == topicconfig.LocalRetentionBytes {

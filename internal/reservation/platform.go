@@ -10,25 +10,23 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Platform is the world that a cluster belongs to. It decides whether replicas
-// count, which part of the capacity may be reserved, and which defaults hold
-// where no broker can be asked.
+// Platform is the service or distribution that runs a cluster. It determines whether replicas count, the default
+// storage limit, and the fallback topic defaults.
 type Platform string
 
-// The platforms that the provider knows.
+// The supported platforms.
 const (
-	// Kafka is Apache Kafka as one runs it oneself: disk is raw, so every replica counts.
+	// Kafka is self-managed Apache Kafka. Its capacity is raw disk space, so every replica counts.
 	Kafka Platform = "kafka"
-	// EventStreams is IBM Event Streams: storage is sold as usable storage behind a
-	// fixed replication factor of 3, so a partition counts once.
+	// EventStreams is IBM Event Streams. It sells usable storage with a fixed replication factor of 3, so each
+	// partition counts once.
 	EventStreams Platform = "event_streams"
-	// MSK is Amazon MSK with Standard brokers: provisioned disk is raw, so every
-	// replica counts, and topics can be tiered under MSK's own rules.
+	// MSK is Amazon MSK with Standard brokers. Every replica counts, and tiered storage has additional rules.
 	MSK Platform = "msk"
-	// MSKExpress is Amazon MSK with Express brokers: the replication factor is 3 and
-	// every replica counts; the service tiers by itself, and topics have no say in it.
+	// MSKExpress is Amazon MSK with Express brokers. The replication factor is 3 and every replica counts. The service
+	// manages storage tiers itself.
 	MSKExpress Platform = "msk_express"
-	// ApsaraMQ is ApsaraMQ for Kafka: topics are kept by time, in segments of 1 GiB.
+	// ApsaraMQ is ApsaraMQ for Kafka, which uses time-based retention and segments of 1 GiB.
 	ApsaraMQ Platform = "apsaramq"
 )
 
@@ -37,7 +35,7 @@ func Platforms() []Platform {
 	return []Platform{Kafka, EventStreams, MSK, MSKExpress, ApsaraMQ}
 }
 
-// ParsePlatform reads a platform's name.
+// ParsePlatform returns the platform with the given name.
 func ParsePlatform(name string) (Platform, error) {
 	names := make([]string, 0, len(Platforms()))
 	for _, platform := range Platforms() {
@@ -49,27 +47,24 @@ func ParsePlatform(name string) (Platform, error) {
 	return "", fmt.Errorf("%q is not a valid platform: use %s", name, strings.Join(names, " or "))
 }
 
-// Tiers says whether a topic's settings can move closed segments to a remote tier
-// (KIP-405).
+// Tiers reports whether topics can configure tiered storage (KIP-405).
 func (p Platform) Tiers() bool {
 	return p == Kafka || p == MSK
 }
 
-// Measures says whether the brokers' disks can be the limit: Event Streams limits reservations, and Express brokers
-// have no disks that fill up.
+// Measures reports whether disk usage is a meaningful limit. Event Streams limits reservations instead, and Express
+// brokers have no fixed disk size.
 func (p Platform) Measures() bool {
 	return p != EventStreams && p != MSKExpress
 }
 
-// CountsReplicas says whether a topic reserves its bytes once for each replica.
+// CountsReplicas reports whether a reservation is multiplied by the replication factor.
 func (p Platform) CountsReplicas() bool {
 	return p != EventStreams
 }
 
-// LimitPercent is the part of the capacity, in whole percent, that may be
-// reserved where the configuration names no other: 90 on Event Streams (its own
-// documented limit), 85 elsewhere, where brokers need room for what the formula
-// leaves out (ingest between two retention checks, deleted files that linger).
+// LimitPercent returns the default limit_percent. Event Streams documents 90. Elsewhere, 85 leaves room for what the
+// formula omits: data written between retention checks, and deleted files that are still on disk.
 func (p Platform) LimitPercent() int64 {
 	if p == EventStreams {
 		return 90
@@ -77,9 +72,7 @@ func (p Platform) LimitPercent() int64 {
 	return 85
 }
 
-// Defaults returns what a topic gets on this platform where no broker can be
-// asked: the service's documented defaults over Kafka's own. Event Streams has 1 GiB,
-// 512 MiB, 10 MiB and one day, ApsaraMQ 72 hours.
+// Defaults returns the platform's documented topic defaults, for use when the cluster's cannot be read.
 func (p Platform) Defaults() topicconfig.Settings {
 	defaults := topicconfig.KafkaDefaults()
 	switch p {

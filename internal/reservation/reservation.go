@@ -10,66 +10,56 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// compactPartitionBytes is what one partition of a compacted topic reserves: 1 GiB.
+// compactPartitionBytes is the flat reservation of a compacted partition.
 const compactPartitionBytes int64 = 1 << 30
 
-// Topic is what the rule looks at.
+// Topic is the input of the reserved-size rule.
 type Topic struct {
-	// Partitions is the number of partitions, 1 or more.
+	// Partitions must be at least 1.
 	Partitions int64
-	// ReplicationFactor is the number of replicas of each partition, 1 or more. It
-	// is not looked at where the platform does not count replicas.
+	// ReplicationFactor must be at least 1. It is ignored if the platform does not count replicas.
 	ReplicationFactor int64
-	// Settings are the effective settings: planned values over the topic's own
-	// over the broker's defaults. Needed are cleanup.policy, retention.bytes,
-	// segment.bytes and segment.index.bytes. Of the tiered settings
-	// remote.storage.enable, local.retention.bytes and remote.log.copy.disable are
-	// looked at, and Kafka's defaults stand in for those that are absent.
+	// Settings is the effective configuration. It must include cleanup.policy, retention.bytes, segment.bytes and
+	// segment.index.bytes. remote.storage.enable, local.retention.bytes and remote.log.copy.disable are optional and
+	// have Kafka's defaults.
 	Settings topicconfig.Settings
 }
 
-// Reservation is the outcome of the rule with all its parts. Sizes are bytes; the
-// three parts are those of one partition and add up to PerPartitionBytes.
+// Reservation is a topic's reserved size and its components. RetentionBytes, SegmentBytes and IndexBytes add up to
+// PerPartitionBytes.
 type Reservation struct {
-	// Policy is cleanup.policy as it was read.
-	Policy topicconfig.Policy
-	// Partitions is the number of partitions.
+	Policy     topicconfig.Policy
 	Partitions int64
-	// Copies is how many replicas of a partition count: the replication factor, or 1.
+	// Copies is the number of replicas that count: the replication factor, or 1.
 	Copies int64
-	// Segments is how many segments a partition may hold, the active one included.
-	// It is 0 for a compacted and for an unbounded topic.
+	// Segments is the number of segments in a full partition, including the active one. It is 0 for compacted and
+	// unbounded topics.
 	Segments int64
-	// Tiered says that closed segments move to a remote tier: what is charged is then
-	// the local tier alone.
+	// Tiered is set if tiered storage is enabled. Only the local tier is then reserved.
 	Tiered bool
-	// Limit is the key whose value limits the topic by size: retention.bytes, or
-	// local.retention.bytes of a tiered topic. It is empty where no key does, because
-	// the topic is compacted or its policy deletes nothing.
+	// Limit is the setting that limits the topic's size: retention.bytes or local.retention.bytes. It is empty if
+	// cleanup.policy does not include delete and no local limit applies.
 	Limit string
-	// RetentionBytes is the part for data that retention keeps, on a tiered topic
-	// locally. For a compacted topic it is the flat 1 GiB, for an unbounded one 0.
+	// RetentionBytes is the space for data retained on the brokers. It is 1 GiB for a compacted topic.
 	RetentionBytes int64
-	// SegmentBytes is the part for the active segment.
+	// SegmentBytes is the space for the active segment.
 	SegmentBytes int64
-	// IndexBytes is the part for the two index files of each segment.
+	// IndexBytes is the space for the two index files of each segment.
 	IndexBytes int64
 	// PerPartitionBytes is the reservation of one replica of one partition.
 	PerPartitionBytes int64
-	// ReservedBytes is what the topic charges.
+	// ReservedBytes is the reservation of the whole topic.
 	ReservedBytes int64
-	// Unbounded says that no finite reservation exists; the byte counts are then 0
-	// and mean nothing, except Remote.
+	// Unbounded is set if the topic has no size limit. All sizes except Remote are then meaningless.
 	Unbounded bool
-	// Remote is what the remote tier may come to hold, one copy whatever the
-	// replication factor; no bytes for a topic that is not tiered. It is no part of
-	// what the topic charges.
+	// Remote is the maximum size in the remote tier, or 0 without tiered storage. It is independent of the replication
+	// factor and is not part of ReservedBytes.
 	Remote Amount
 
 	indexSize, limit int64
 }
 
-// Amount returns what the topic charges.
+// Amount returns the reservation of the whole topic.
 func (r Reservation) Amount() Amount {
 	if r.Unbounded {
 		return Unbounded
@@ -77,16 +67,11 @@ func (r Reservation) Amount() Amount {
 	return Bytes(r.ReservedBytes)
 }
 
-// Of computes a topic's reservation on a platform. The error says which number or
-// setting cannot be used.
+// Of computes a topic's reservation. The error names the invalid count or setting.
 //
-// A topic whose cleanup.policy is empty keeps its data for ever (KIP-1161, Apache
-// Kafka 4.2 and later), so it is unbounded whatever retention.bytes says; so is
-// one with a negative retention.bytes, of which -1 is the usual spelling
-// (UnifiedLog.java, Apache Kafka 4.4). What is beyond 2^63-1 bytes, the most that Kafka
-// can count, is no limit either: many write the largest number for "forever". A tiered
-// topic charges its local tier, and the rule reads the local limit in place of
-// retention.bytes.
+// The result is unbounded if cleanup.policy is empty (KIP-1161, Apache Kafka 4.2 and later) or retention.bytes is
+// negative (UnifiedLog.java, Apache Kafka 4.4). It is also unbounded if it exceeds 2^63-1 bytes, because users often
+// set the maximum value to mean "forever".
 func Of(platform Platform, topic Topic) (Reservation, error) {
 	if topic.Partitions < 1 {
 		return Reservation{}, fmt.Errorf("partitions must be at least 1, got %d", topic.Partitions)
@@ -129,13 +114,13 @@ func Of(platform Platform, topic Topic) (Reservation, error) {
 	return r, nil
 }
 
-// SegmentCount is how many segments a partition may hold: the closed ones that
-// retention keeps, and the active one. retention is 0 or more, segment 1 or more.
+// SegmentCount returns the number of segments in a full partition, including the active one. retention must not be
+// negative, and segment must be positive.
 func SegmentCount(retention, segment int64) int64 {
 	return retention/segment + 1
 }
 
-// perPartition fills the parts of one partition by the rule, then charges them; false where that is beyond 2^63-1.
+// perPartition returns r with all sizes computed, or false if the total overflows an int64.
 func (r Reservation) perPartition(retention, segment, index int64) (Reservation, bool) {
 	segments := SegmentCount(retention, segment)
 	indexes := new(big.Int).Mul(big.NewInt(2*index), big.NewInt(segments))
@@ -152,13 +137,12 @@ func (r Reservation) perPartition(retention, segment, index int64) (Reservation,
 	return r, total.IsInt64()
 }
 
-// charge multiplies the bytes of one partition by what counts.
+// charge multiplies the size of one partition by the partitions and the counted replicas.
 func (r Reservation) charge(perPartition *big.Int) *big.Int {
 	total := new(big.Int).Mul(perPartition, big.NewInt(r.Partitions))
 	return total.Mul(total, big.NewInt(r.Copies))
 }
 
-// sizes reads the three sizes that the rule needs.
 func sizes(settings topicconfig.Settings) (retention, segment, index int64, err error) {
 	if retention, err = settings.Integer(topicconfig.RetentionBytes); err != nil {
 		return 0, 0, 0, err
@@ -172,8 +156,7 @@ func sizes(settings topicconfig.Settings) (retention, segment, index int64, err 
 	return retention, segment, index, nil
 }
 
-// atLeast reads an integer and holds it to its least value, below which the rule
-// would divide by zero or count backwards.
+// atLeast parses an integer setting with a minimum, below which the formula would divide by zero or go negative.
 func atLeast(settings topicconfig.Settings, key string, least int64) (int64, error) {
 	n, err := settings.Integer(key)
 	if err == nil && n < least {

@@ -10,13 +10,11 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// String is the rule with this topic's numbers, on one line, for the reader of a
-// plan. Sizes are exact bytes; the total is also given in a readable unit.
+// String returns the calculation on one line, with exact sizes. It is stored in the state as reservation_summary.
 func (r Reservation) String() string {
 	return r.local() + r.remote()
 }
 
-// local is what is charged.
 func (r Reservation) local() string {
 	switch {
 	case r.Unbounded && r.Limit == "":
@@ -27,7 +25,6 @@ func (r Reservation) local() string {
 	return fmt.Sprintf("%s%s = %s", r.counts(), r.partition(), exact(r.ReservedBytes))
 }
 
-// remote is what stands beside it: "; remote tier 1024 bytes (1.0 KiB), one copy".
 func (r Reservation) remote() string {
 	bytes, bounded := r.Remote.Bounded()
 	switch {
@@ -39,12 +36,11 @@ func (r Reservation) remote() string {
 	return fmt.Sprintf("; remote tier %s, one copy", exact(bytes))
 }
 
-// exact prints bytes with a readable unit beside them.
 func exact(bytes int64) string {
 	return fmt.Sprintf("%d bytes (%s)", bytes, units.Readable(big.NewInt(bytes)))
 }
 
-// counts is the multiplier: "3 partitions × 2 replicas × ".
+// counts formats the multipliers, as in "3 partitions × 2 replicas × ".
 func (r Reservation) counts() string {
 	text := units.Count(r.Partitions, "partition") + " × "
 	if r.Copies > 1 {
@@ -53,7 +49,7 @@ func (r Reservation) counts() string {
 	return text
 }
 
-// partition is the sum of one partition.
+// partition formats the calculation for one partition.
 func (r Reservation) partition() string {
 	if r.Policy.Compact && !r.Policy.Delete {
 		return fmt.Sprintf("%d (cleanup.policy compact)", compactPartitionBytes)

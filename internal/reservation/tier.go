@@ -9,22 +9,20 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// followTotal is the local limit that means: the same as the total (-2,
-// LogConfig.java, Apache Kafka 4.4).
+// followTotal makes local retention equal to the total retention (LogConfig.java, Apache Kafka 4.4).
 const followTotal = -2
 
-// sizeLimit is what limits a topic's local data by size.
+// sizeLimit is the setting that limits a topic's size on the brokers.
 type sizeLimit struct {
 	tiered bool
-	key    string // empty: no key does
-	bytes  int64  // negative: no limit
+	key    string // empty if no setting does
+	bytes  int64  // negative if unlimited
 	fixed  bool   // the key's value cannot be changed alone
 }
 
-// limitOf reads which key limits the topic by size. While a tiered topic copies,
-// that is local.retention.bytes, unless it follows the total; once copying is
-// disabled, local data follows the total (UnifiedLog.java, Apache Kafka 4.4). Where the
-// policy deletes nothing, the total limits nothing (KIP-1161).
+// limitOf returns the topic's size limit. That is local.retention.bytes for a tiered topic, unless it is -2 or copying
+// is disabled (UnifiedLog.java, Apache Kafka 4.4). retention.bytes only applies if the policy includes delete
+// (KIP-1161).
 func limitOf(
 	platform Platform, policy topicconfig.Policy, settings topicconfig.Settings, retention int64,
 ) (sizeLimit, error) {
@@ -54,9 +52,8 @@ func limitOf(
 	return sizeLimit{tiered: true, key: topicconfig.LocalRetentionBytes, bytes: local}, nil
 }
 
-// mostLocal is the largest local limit beside a total: Kafka lets them be equal,
-// Amazon MSK wants the local one below (MSK Developer Guide, topic-level
-// configuration of tiered storage).
+// mostLocal returns the largest valid local retention. Kafka allows it to equal the total, but Amazon MSK does not (MSK
+// Developer Guide, topic-level configuration of tiered storage).
 func (p Platform) mostLocal(total int64) int64 {
 	if p == MSK {
 		return total - 1
@@ -64,9 +61,8 @@ func (p Platform) mostLocal(total int64) int64 {
 	return total
 }
 
-// remote is what the remote tier may come to hold: a size pass stops less than a
-// segment above retention.bytes, which counts what is in both tiers once, and the tier
-// keeps one copy of it (RemoteLogManager.java, Apache Kafka 4.4).
+// remote returns the maximum size in the remote tier, which stores one copy. Size-based retention counts data in both
+// tiers once, and stops less than one segment above retention.bytes (RemoteLogManager.java, Apache Kafka 4.4).
 func remote(policy topicconfig.Policy, partitions, retention, segment int64) Amount {
 	sum := new(big.Int).Add(big.NewInt(retention), big.NewInt(segment))
 	sum.Mul(sum, big.NewInt(partitions))
@@ -76,7 +72,7 @@ func remote(policy topicconfig.Policy, partitions, retention, segment int64) Amo
 	return Bytes(sum.Int64())
 }
 
-// isTrue reads a switch, which is off where it is absent.
+// isTrue parses a boolean setting that defaults to false.
 func isTrue(settings topicconfig.Settings, key string) (bool, error) {
 	value, set := settings[key]
 	if !set {

@@ -3,32 +3,34 @@
 
 package retention
 
-// ApsaraMQ are the rules of ApsaraMQ for Kafka with cloud storage, by its pages "When are historical messages deleted"
-// and "Why is an expired message retained" (2026). A segment is closed when it is full, never by time, and only closed
-// ones are deleted. While the disk is less than 75 % full, expired ones are deleted in a daily run; from 75 % on,
-// expired ones periodically; from 85 % on, the oldest ones, expired or not.
+// ApsaraMQ selects the retention rules of ApsaraMQ for Kafka with cloud storage, from its pages "When are historical
+// messages deleted" and "Why is an expired message retained" (2026).
+//
+// Segments only roll by size, and the active segment is never deleted. Below 75 % disk usage, expired segments are
+// deleted once a day. From 75 %, they are deleted periodically. From 85 %, the oldest segments are deleted even if they
+// have not expired.
 type ApsaraMQ struct {
-	// DiskUsedPercent is how full the disk is, all the time.
+	// DiskUsedPercent is the disk usage, assumed to be constant.
 	DiskUsedPercent int64
-	// UTCOffsetMs is how far the clock of the daily run is ahead of UTC.
+	// UTCOffsetMs is the time zone of the daily cleanup.
 	UTCOffsetMs int64
 }
 
 const (
 	dayMs      = 24 * 60 * 60 * 1000
 	dailyRunMs = 4 * 60 * 60 * 1000
-	// The pages say "periodically". Five minutes is what Kafka takes.
+	// The documentation only says "periodically", so this assumes Kafka's default interval.
 	apsaraRoundMs = 5 * 60 * 1000
 
 	periodicPercent, oldestPercent = 75, 85
 )
 
-// runsDaily says that expired segments are deleted once a day only.
+// runsDaily reports whether expired segments are only deleted once a day.
 func (e engine) runsDaily() bool {
 	return e.ApsaraMQ != nil && e.ApsaraMQ.DiskUsedPercent < periodicPercent
 }
 
-// deleteByDisk deletes a closed segment of ApsaraMQ.
+// deleteByDisk schedules the deletion of a segment under ApsaraMQ's rules.
 func (e engine) deleteByDisk(l *life) {
 	if l.at[Closed] == Never {
 		return

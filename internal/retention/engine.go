@@ -5,24 +5,24 @@ package retention
 
 import "math/bits"
 
-// engine follows segments in one of the two runs. With a steady rate every segment is written for the same time, so the
-// life of each is computed on its own.
+// engine computes either the earliest or the latest case of a scenario. At a constant rate, all segments are active for
+// equally long, so each can be computed independently.
 type engine struct {
 	Scenario
 	late     bool
-	length   int64 // how long a segment is written
+	length   int64 // how long a segment is active
 	closedBy Reason
 }
 
-// life is when each step happens to a segment, and why.
+// life records the time and the reason of each step of a segment.
 type life struct {
 	number int64
-	newest int64 // the timestamp of its newest message
+	newest int64 // the timestamp of its newest record
 	at     [steps]int64
 	why    [steps]Reason
 }
 
-// gone is when nobody can read the segment any more.
+// gone returns when the segment becomes unreadable.
 func (l life) gone() int64 {
 	if l.at[Copied] != Never {
 		return l.at[DeletedRemotely]
@@ -41,7 +41,7 @@ func newEngine(s Scenario, late bool) engine {
 		s.TaskMs = 30000
 	}
 	if s.BytesPerSecond == 0 && !late {
-		s.BytesPerSecond = Never // a busy partition fills its segments at once, an idle one never does
+		s.BytesPerSecond = Never // the earliest case is a partition that fills segments instantly
 	}
 	e := engine{Scenario: s, late: late}
 	size, time := s.Rules.SegmentBytes, s.Rules.SegmentMs
@@ -60,7 +60,7 @@ func newEngine(s Scenario, late bool) engine {
 	return e
 }
 
-// round is when brokers act on something that is due.
+// round returns when a periodic broker task acts on something that is due.
 func (e engine) round(due, interval int64) int64 {
 	if e.late {
 		return plus(due, interval)
@@ -68,8 +68,8 @@ func (e engine) round(due, interval int64) int64 {
 	return due
 }
 
-// follow tells the life of a segment. It is closed by the first message that no longer fits or that comes too late
-// (LogSegment.shouldRoll), so an idle one stays open.
+// follow computes the lifecycle of a segment. Only an append rolls a segment by size or time (LogSegment.shouldRoll),
+// so the last segment of an idle partition stays active.
 func (e engine) follow(number int64) life {
 	l := life{number: number, at: [steps]int64{e.Start + number*e.length, Never, Never, Never, Never}}
 	full := plus(l.at[Opened], e.length)
@@ -90,8 +90,8 @@ func (e engine) follow(number int64) life {
 	return untiered
 }
 
-// deleteByCheck deletes a segment that is not tiered (UnifiedLog.deleteOldSegments). A check closes an idle segment
-// and deletes it at once.
+// deleteByCheck schedules the deletion of a segment without tiered storage (UnifiedLog.deleteOldSegments). The
+// retention check rolls an expired active segment and deletes it immediately.
 func (e engine) deleteByCheck(l *life) {
 	due, why := e.due(l, e.Rules.RetentionMs, e.Rules.RetentionBytes)
 	l.at[DeletedLocally], l.why[DeletedLocally] = e.round(due, e.CheckMs), why
@@ -100,7 +100,8 @@ func (e engine) deleteByCheck(l *life) {
 	}
 }
 
-// due is when a segment's newest message reaches an age, or as much as a size has been written after the segment.
+// due returns when a segment expires: when its newest record reaches the age limit, or the data after it reaches the
+// size limit.
 func (e engine) due(l *life, age, size Limit) (int64, Reason) {
 	old, behind := int64(Never), int64(Never)
 	if ms, bounded := age.Bounded(); bounded {
@@ -117,16 +118,14 @@ func (e engine) due(l *life, age, size Limit) (int64, Reason) {
 	return old, ByTime
 }
 
-// purged is when the files of a segment leave the broker's disk.
+// purged returns when a segment's files are removed from the broker's disk.
 func (e engine) purged(l life) int64 { return plus(l.at[DeletedLocally], e.Rules.FileDeleteDelayMs) }
 
-// timeToWrite is how many milliseconds it takes to write so many bytes.
 func (e engine) timeToWrite(bytes int64) int64 { return mulDiv(bytes, 1000, e.BytesPerSecond) }
 
-// written is how many bytes are written in so many milliseconds.
 func (e engine) written(ms int64) int64 { return mulDiv(e.BytesPerSecond, ms, 1000) }
 
-// plus adds two numbers that are not negative. What is too large is Never.
+// plus adds two non-negative numbers. It returns Never on overflow.
 func plus(a, b int64) int64 {
 	if a > Never-b {
 		return Never
@@ -134,7 +133,7 @@ func plus(a, b int64) int64 {
 	return a + b
 }
 
-// mulDiv is a·b/c of numbers that are not negative. The product has 128 bits, and what is too large is Never.
+// mulDiv returns a*b/c for non-negative numbers, with a 128-bit product. It returns Never on overflow or if c is 0.
 func mulDiv(a, b, c int64) int64 {
 	hi, lo := bits.Mul64(uint64(a), uint64(b))
 	if hi >= uint64(c) {

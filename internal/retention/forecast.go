@@ -1,20 +1,19 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package retention tells when a message is really deleted.
+// Package retention predicts when Kafka deletes records.
 //
-// Kafka deletes whole segments, not messages. A segment is closed when it is full or when its time is up. Then it waits
-// until its newest message is old enough, and for the next round in which the brokers look for something to delete. So
-// messages outlive their limit, by minutes or by weeks.
+// Kafka deletes whole segments. A segment must first roll, then its newest record must expire, and then a periodic
+// retention check must run. Records can therefore outlive retention.ms by minutes or weeks.
 //
-// [Forecast] follows the segments of one partition that is written at a steady rate. Nobody outside a broker knows when
-// its rounds begin, so it does so twice: once as if every round came at once, and once as if every round came as late
-// as it can. A running broker does something in between.
+// [Forecast] models one partition with a constant write rate. Clients cannot know when the brokers' periodic tasks run,
+// so it computes two cases: the earliest, in which they add no delay, and the latest, in which each adds its full
+// interval.
 //
-// The rules are those of Apache Kafka 4.4, with their source beside them. Left out are failed copies, changes of the
-// leader, and limits of 0, with which a check also closes the segment that is being written.
+// The rules follow Apache Kafka 4.4. The model omits failed copies, leader changes, and limits of 0, with which a check
+// also rolls the active segment.
 //
-// Moments and durations are milliseconds. The package reads no clock and does no I/O.
+// Timestamps and durations are in milliseconds.
 package retention
 
 import (
@@ -25,30 +24,30 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Scenario is a topic, its brokers, and what is written to one of its partitions.
+// Scenario describes a topic, its brokers, and the traffic of one partition.
 type Scenario struct {
 	Rules Rules
-	// Version is the brokers'. One that is not known counts as the newest.
+	// Version is the Kafka version. If it is unknown, the latest is assumed.
 	Version topicconfig.Version
-	// BytesPerSecond is written from Start to Stop. A Stop that is not after Start means for ever. 0 is a rate that
-	// nobody knows: the early run is then that of a busy partition, and the late run that of an idle one.
+	// BytesPerSecond is the write rate from Start to Stop. If Stop is not after Start, writing never stops. A rate of 0
+	// is unknown: the earliest case then assumes a busy partition, and the latest an idle one.
 	BytesPerSecond, Start, Stop int64
-	// TieredFrom is when a tiered topic became tiered. Up to Start, it was created so.
+	// TieredFrom is when tiered storage is enabled. If it is not after Start, the topic is created with it.
 	TieredFrom int64
-	// CheckMs is how often brokers look for local segments to delete (log.retention.check.interval.ms), and TaskMs how
-	// often they copy and delete remote ones (remote.log.manager.task.interval.ms). 0 is Kafka's default.
+	// CheckMs is log.retention.check.interval.ms, which schedules local deletions. TaskMs is
+	// remote.log.manager.task.interval.ms, which schedules copies and remote deletions. 0 selects Kafka's default.
 	CheckMs, TaskMs int64
-	// ApsaraMQ replaces Kafka's rules.
+	// ApsaraMQ, if set, replaces Kafka's rules.
 	ApsaraMQ *ApsaraMQ
 }
 
-// Never is the moment of what does not happen.
+// Never is the timestamp of an event that does not occur.
 const Never = math.MaxInt64
 
-// Step is something that happens to a segment.
+// Step is a stage in a segment's lifecycle.
 type Step int
 
-// The steps in a segment's life.
+// The steps, in their usual order.
 const (
 	Opened Step = iota
 	Closed
@@ -61,51 +60,51 @@ const (
 // Reason is why a step happens.
 type Reason string
 
-// The reasons.
+// The reasons, which appear in the events attribute.
 const (
 	ByTime      Reason = "time"
 	BySize      Reason = "size"
-	ByRetention Reason = "retention" // a check closes an idle segment in order to delete it
-	ByLogStart  Reason = "log_start" // the remote copy is deleted, so the local one follows
-	ByDisk      Reason = "disk"      // the disk of ApsaraMQ is too full
+	ByRetention Reason = "retention" // a retention check rolls an idle segment to delete it
+	ByLogStart  Reason = "log_start" // deleting the remote copy advanced the log start offset
+	ByDisk      Reason = "disk"      // ApsaraMQ frees disk space
 )
 
-// Window is the moment in the early run and in the late one.
+// Window is the range of time in which an event occurs.
 type Window struct{ Earliest, Latest int64 }
 
-// Segment is the life of one segment.
+// Segment is the predicted lifecycle of one segment.
 type Segment struct {
 	Number int64
 	When   [steps]Window
 	Why    [steps]Reason
 }
 
-// Timeline is what happens to a partition.
+// Timeline is the forecast for one partition.
 type Timeline struct {
-	// Segments are the first ones, at most twelve.
+	// Segments has up to twelve segments, starting with the first.
 	Segments []Segment
-	// FirstMessage is when the first message is deleted.
+	// FirstMessage is when the first record is deleted.
 	FirstMessage Window
-	// MaxAge is the greatest age in milliseconds that a message reaches.
+	// MaxAge is the maximum age of any record, in milliseconds.
 	MaxAge Limit
-	// PeakLocal and PeakRemote are the most bytes that one replica and the remote tier hold, index files not counted.
+	// PeakLocal and PeakRemote are the peak sizes of one replica and of the remote tier, excluding index files.
 	PeakLocal, PeakRemote Limit
 }
 
 const mostSegments = 12
 
-// Forecast follows a partition.
+// Forecast computes the timeline of a scenario.
 func Forecast(s Scenario) Timeline {
 	early, late := newEngine(s, false), newEngine(s, true)
 	count, switched := int64(Never), max(0, s.TieredFrom-s.Start)/late.length
-	// All segments live alike but the first ones, those around the switch to tiered storage, and the last ones.
+	// Only the first segment, the last two and those active when tiered storage is enabled differ from the rest.
 	measured := []int64{0, switched, switched + 1}
 	if late.Stop != Never {
 		count = (late.Stop-late.Start-1)/late.length + 1
 		measured = append(measured, count-2, count-1)
 	}
 	if s.BytesPerSecond == 0 {
-		count = 1 // nobody knows when another segment begins
+		count = 1 // without a rate, the start of the next segment is unknown
 	}
 	t := Timeline{FirstMessage: Window{early.follow(0).gone(), late.follow(0).gone()}}
 	for n := range min(count, mostSegments) {
@@ -123,14 +122,14 @@ func Forecast(s Scenario) Timeline {
 	return t
 }
 
-// measure raises the greatest age and the peaks to what one segment makes of them.
+// measure updates the timeline's maximum age and peak sizes with one segment.
 func (e engine) measure(l life, t *Timeline) {
 	gone := l.gone()
 	t.MaxAge = t.MaxAge.raise(gone, gone-l.at[Opened])
-	if e.runsDaily() && gone != Never { // another segment may just miss the run
+	if e.runsDaily() && gone != Never { // another segment may just miss the daily cleanup
 		t.MaxAge = t.MaxAge.raise(gone, plus(e.length+dayMs, e.Rules.RetentionMs.n))
 	}
-	// Until the oldest segment leaves a tier, all that was written after it may have come to that tier.
+	// A tier is fullest just before its oldest segment is deleted.
 	until := min(e.purged(l), e.Stop)
 	t.PeakLocal = t.PeakLocal.raise(until, e.written(until-l.at[Opened]))
 	if l.at[Copied] != Never {
@@ -139,7 +138,7 @@ func (e engine) measure(l life, t *Timeline) {
 	}
 }
 
-// raise is the larger of a limit and n. There is none if what n counts never ends.
+// raise returns the larger of l and n. It is unlimited if l is, or if end is Never.
 func (l Limit) raise(end, n int64) Limit {
 	if end == Never || !l.bounded {
 		return Limit{}
@@ -147,7 +146,7 @@ func (l Limit) raise(end, n int64) Limit {
 	return AtMost(max(l.n, n))
 }
 
-// between is a segment's life between the two runs. Where they differ in more than moments, the late one counts.
+// between combines the earliest and latest case of a segment. If their reasons differ, it uses the latest case's.
 func between(early, late life) Segment {
 	segment := Segment{Number: late.number, Why: late.why}
 	for step := range steps {
@@ -159,12 +158,12 @@ func between(early, late life) Segment {
 // Event is a step of one segment.
 type Event struct {
 	Step    Step
-	Reason  Reason // empty where the step says it all
+	Reason  Reason // empty for Opened and Copied
 	Segment int64
 	Window
 }
 
-// Events are the steps of all listed segments, in the order of their latest moments.
+// Events returns the steps of all listed segments, sorted by their latest time.
 func (t Timeline) Events() []Event {
 	var events []Event
 	for _, s := range t.Segments {

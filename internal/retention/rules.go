@@ -15,33 +15,33 @@ type Limit struct {
 	bounded bool
 }
 
-// AtMost is a limit of n, which is not negative.
+// AtMost returns a limit of n, which must not be negative.
 func AtMost(n int64) Limit { return Limit{n, true} }
 
-// Bounded returns the number, and false where there is no limit.
+// Bounded returns the limit, or false if there is none.
 func (l Limit) Bounded() (n int64, bounded bool) { return l.n, l.bounded }
 
-// Rules are the settings of a topic that decide how long its segments live.
+// Rules are the topic settings that determine when segments roll and are deleted.
 type Rules struct {
-	// RetentionMs and RetentionBytes limit what a topic keeps in both tiers, LocalMs and LocalBytes what a tiered one
-	// keeps on the brokers.
+	// RetentionMs and RetentionBytes are the total retention. LocalMs and LocalBytes are the local retention of a
+	// tiered topic.
 	RetentionMs, RetentionBytes, LocalMs, LocalBytes Limit
-	// Tiered says that closed segments are copied to the remote tier.
+	// Tiered is set if rolled segments are copied to the remote tier.
 	Tiered bool
-	// CopyLags says that this happens only after CopyLagMs or CopyLagBytes.
+	// CopyLags is set if copying waits for CopyLagMs or CopyLagBytes.
 	CopyLags                bool
 	CopyLagMs, CopyLagBytes Limit
-	// SegmentBytes and SegmentMs close a segment. SegmentJitterMs and LeastIndexedBytes may do so sooner.
+	// SegmentBytes and SegmentMs roll a segment. Jitter or a full index can roll it sooner.
 	SegmentBytes, SegmentMs, SegmentJitterMs, LeastIndexedBytes int64
 	// FileDeleteDelayMs is how long the files of a deleted segment stay on the disk.
 	FileDeleteDelayMs int64
 }
 
-// ErrCompacted is the answer for a compacted topic.
+// ErrCompacted is returned for a topic whose cleanup.policy is only compact.
 var ErrCompacted = errors.New("a compacted topic keeps the latest record of each key indefinitely, so it has no " +
 	"retention timeline; use a topic with cleanup.policy = delete")
 
-// ReadRules reads a topic's settings in force. A setting that is absent has Kafka's own default.
+// ReadRules parses a topic's effective configuration. Missing settings have Kafka's defaults.
 func ReadRules(settings topicconfig.Settings) (Rules, error) {
 	r := reader{settings: settings.Over(topicconfig.KafkaDefaults())}
 	policy, err := r.settings.Policy()
@@ -61,7 +61,8 @@ func ReadRules(settings topicconfig.Settings) (Rules, error) {
 		FileDeleteDelayMs: r.integer(topicconfig.FileDeleteDelayMs),
 	}
 	if !policy.Delete && !r.settings.IsTiered() {
-		// An empty policy deletes nothing, but RLMExpirationTask (RemoteLogManager.java) does not look at it.
+		// An empty policy deletes nothing. Tiered topics differ: RLMExpirationTask (RemoteLogManager.java) ignores the
+		// policy.
 		rules.RetentionMs, rules.RetentionBytes = Limit{}, Limit{}
 	}
 	if policy.Compact { // LogConfig.maxSegmentMs
@@ -72,14 +73,14 @@ func ReadRules(settings topicconfig.Settings) (Rules, error) {
 	rules.CopyLagMs = r.limitOr(topicconfig.RemoteCopyLagMs, -1, rules.LocalMs)
 	rules.CopyLagBytes = r.limitOr(topicconfig.RemoteCopyLagBytes, -1, rules.LocalBytes)
 	rules.CopyLags = rules.CopyLagMs != AtMost(0) && rules.CopyLagBytes != AtMost(0)
-	// The time index has 12 bytes for an entry, is full with one to go, and gets an entry for more than
-	// index.interval.bytes (TimeIndex.isFull, LogSegment.append).
+	// A time index entry has 12 bytes and is added after more than index.interval.bytes. The index is full when one
+	// slot is left (TimeIndex.isFull, LogSegment.append).
 	entries := max(0, r.integer(topicconfig.SegmentIndexBytes)/12-1)
 	rules.LeastIndexedBytes = entries * (r.integer(topicconfig.IndexIntervalBytes) + 1)
 	return rules, r.err
 }
 
-// reader reads one setting after the other and keeps the first error.
+// reader parses settings and keeps the first error.
 type reader struct {
 	settings topicconfig.Settings
 	err      error
@@ -93,7 +94,7 @@ func (r *reader) integer(key string) int64 {
 	return n
 }
 
-// limit reads a limit. Any negative number is none (LogConfig), and so is the largest, which many write for "forever".
+// limit treats negative values as unlimited (LogConfig), and also the maximum, which users often set to mean "forever".
 func (r *reader) limit(key string) Limit {
 	if n := r.integer(key); n >= 0 && n < Never {
 		return AtMost(n)
@@ -101,7 +102,7 @@ func (r *reader) limit(key string) Limit {
 	return Limit{}
 }
 
-// limitOr reads a limit for which one negative number stands for another limit.
+// limitOr is like limit, but returns other if the setting has the given special value.
 func (r *reader) limitOr(key string, follows int64, other Limit) Limit {
 	if r.integer(key) == follows {
 		return other

@@ -11,7 +11,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// Summary answers when the first message is really deleted, why then, and how to have it deleted sooner.
+// Summary explains when and why the first record is deleted, and how to delete it sooner.
 func Summary(s Scenario) string {
 	e := newEngine(s, true)
 	l := e.follow(0)
@@ -38,7 +38,7 @@ func Summary(s Scenario) string {
 	return text
 }
 
-// headline compares what is set with how old the first message gets.
+// headline compares the configured retention with the age that the first record reaches.
 func (e engine) headline(l life) string {
 	age, why := l.gone()-e.Start, l.why[DeletedLocally]
 	if l.at[Copied] != Never {
@@ -68,9 +68,8 @@ func (e engine) headline(l life) string {
 		about(ms), about(age), e.whyLater(l, age-ms), e.cure(l, ms))
 }
 
-// cure offers a shorter segment.ms where a segment stays active for as long as its messages are to be kept. Below an
-// hour
-// some services would refuse it.
+// cure suggests a lower segment.ms if a segment stays active for at least the retention time. It suggests nothing below
+// one hour, which some services reject.
 func (e engine) cure(l life, ms int64) string {
 	if e.ApsaraMQ != nil || ms < hourMs || l.newest-l.at[Opened] < ms {
 		return ""
@@ -80,7 +79,7 @@ func (e engine) cure(l life, ms int64) string {
 	return fmt.Sprintf("; segment.ms = %d reduces that to %s", e.Rules.SegmentMs, about(sooner))
 }
 
-// whyLater is why a message is deleted so much later than its limit says.
+// whyLater explains why a record outlives its retention.
 func (e engine) whyLater(l life, later int64) string {
 	open, interval := l.newest-l.at[Opened], e.CheckMs
 	if l.at[Copied] != Never {
@@ -101,7 +100,7 @@ func (e engine) whyLater(l life, later int64) string {
 	return strings.Join(reasons, " and ")
 }
 
-// whyKept is why the first message is never deleted.
+// whyKept explains why the first record is never deleted.
 func (e engine) whyKept() string {
 	_, timed := e.Rules.RetentionMs.Bounded()
 	_, sized := e.Rules.RetentionBytes.Bounded()
@@ -117,7 +116,7 @@ func (e engine) whyKept() string {
 	return "too little data follows the first segment to reach retention.bytes"
 }
 
-// about is a duration in its two largest units.
+// about formats a duration, truncated to its two largest units.
 func about(ms int64) string {
 	switch {
 	case ms >= dayMs:
@@ -135,7 +134,7 @@ const (
 	hourMs   = 60 * minuteMs
 )
 
-// Kind is a step's name, and Tier where it happens.
+// Kind returns the step's name in the events attribute.
 func (s Step) Kind() string {
 	return [steps]string{"opened", "closed", "copied", "deleted", "deleted"}[s]
 }
@@ -148,7 +147,7 @@ func (s Step) Tier() string {
 	return "local"
 }
 
-// Table lists the events, with days and times since the start.
+// Table formats the events, with times relative to the start.
 func Table(s Scenario, t Timeline) string {
 	clock := func(at int64) string {
 		ms := at - s.Start
@@ -161,11 +160,11 @@ func Table(s Scenario, t Timeline) string {
 		fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%s\t%s\n",
 			clock(e.Earliest), clock(e.Latest), e.Segment, e.Step.Kind(), e.Reason, e.Step.Tier())
 	}
-	_ = w.Flush() // a strings.Builder takes everything
+	_ = w.Flush() // writing to a strings.Builder cannot fail
 	return text.String()
 }
 
-// Mermaid draws the listed segments as a Gantt chart in Mermaid's language, which code hosts render in reviews.
+// Mermaid formats the listed segments as a Mermaid Gantt chart.
 func Mermaid(s Scenario, t Timeline) string {
 	end := s.Start + 1
 	for _, event := range t.Events() {

@@ -3,9 +3,9 @@
 
 package retention
 
-// tier moves a segment through the remote tier. It is copied once it is closed, whatever the local limits are, and only
-// then may leave the brokers. When tiered storage is switched on for a topic that has data, all closed segments are
-// copied at once.
+// tier schedules the copy and both deletions of a tiered segment. A segment is copied after it rolls, regardless of
+// local retention, and is never deleted locally before that. Enabling tiered storage on an existing topic copies all
+// rolled segments at once.
 func (e engine) tier(l *life) {
 	if l.at[Closed] == Never && !e.closeIdle(l) {
 		return
@@ -18,7 +18,7 @@ func (e engine) tier(l *life) {
 	copied := e.round(copyDue, e.TaskMs)
 	l.at[Copied] = copied
 
-	// The total limits count what is in both tiers once (RemoteLogManager.cleanupExpiredRemoteLogSegments).
+	// Total retention counts data in both tiers only once (RemoteLogManager.cleanupExpiredRemoteLogSegments).
 	due, why := e.due(l, e.Rules.RetentionMs, e.Rules.RetentionBytes)
 	removed := e.round(max(due, copied), e.TaskMs)
 	l.at[DeletedRemotely], l.why[DeletedRemotely] = removed, why
@@ -30,8 +30,8 @@ func (e engine) tier(l *life) {
 	l.at[DeletedLocally], l.why[DeletedLocally] = e.round(due, e.CheckMs), why
 }
 
-// closeIdle lets a check close an idle segment that is due to leave the brokers (UnifiedLog.deletableSegments). Before
-// 3.7 it stays open, so it is never copied and never deleted (KAFKA-15047).
+// closeIdle rolls an active segment whose local retention has expired (UnifiedLog.deletableSegments), and reports
+// whether it did. Before Kafka 3.7, such a segment is never rolled, copied or deleted (KAFKA-15047).
 func (e engine) closeIdle(l *life) bool {
 	due, _ := e.due(l, e.Rules.LocalMs, e.Rules.LocalBytes)
 	if due == Never || e.Version.Before(3, 7) {

@@ -14,18 +14,17 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 )
 
-// New serves a provider as the framework's own server does, and answers one fault of it: to be able to cancel all
-// calls, it keeps the context of each until the process stops, and with it the loggers and the gRPC stream, about 30
-// KiB for each call. See registerContext in the framework's internal/proto6server/serve.go (1.19).
+// New wraps the framework's server to work around a memory leak. To be able to cancel calls, the framework keeps every
+// call's context until the process exits. That retains its loggers and gRPC stream, about 30 KiB per call. See
+// registerContext in internal/proto6server/serve.go (terraform-plugin-framework 1.19).
 //
-// Cancelling a context frees nothing, so each call that Terraform makes for each object gets one that forgets its
-// parent.
+// Canceling a context frees nothing, so per-resource calls get a context that drops its parent when the call ends.
 func New(p provider.Provider) tfprotov6.ProviderServer {
-	//nolint:forcetypeassert // with a framework that can do less every test fails
+	//nolint:forcetypeassert // every test would fail if the framework dropped an interface
 	return server{providerserver.NewProtocol6(p)().(frameworkServer)}
 }
 
-// frameworkServer is all that the framework's server can do; gRPC asks for each part of it.
+// frameworkServer includes the optional interfaces, which the gRPC layer detects by type assertion.
 type frameworkServer interface {
 	tfprotov6.ProviderServer
 	tfprotov6.ListResourceServer
@@ -35,7 +34,7 @@ type frameworkServer interface {
 
 type server struct{ frameworkServer }
 
-// callContext is the context of a call. Once the call has ended, it is one that is cancelled and has no values.
+// callContext delegates to a call's context until the call ends. After that, it is canceled and has no values.
 type callContext struct {
 	current atomic.Pointer[context.Context]
 }
@@ -58,7 +57,7 @@ func (c *callContext) Done() <-chan struct{}       { return (*c.current.Load()).
 func (c *callContext) Err() error                  { return (*c.current.Load()).Err() }
 func (c *callContext) Value(key any) any           { return (*c.current.Load()).Value(key) }
 
-// during makes one call.
+// during runs a call with a [callContext].
 func during[Request, Response any](
 	ctx context.Context, call func(context.Context, Request) (Response, error), req Request,
 ) (Response, error) {
@@ -133,7 +132,7 @@ func (s server) CallFunction(
 	return during(ctx, s.frameworkServer.CallFunction, req)
 }
 
-// ListResource ends when the results are read.
+// ListResource keeps its context until the result stream has been consumed.
 func (s server) ListResource(
 	ctx context.Context, req *tfprotov6.ListResourceRequest,
 ) (*tfprotov6.ListResourceServerStream, error) {

@@ -12,51 +12,50 @@ import (
 // Enforcement is what happens when growth would exceed the limit.
 type Enforcement string
 
-// The enforcements, the strictest first.
+// The enforcement levels, strictest first.
 const (
 	// Error fails the plan.
 	Error Enforcement = "error"
 	// Warn lets the plan pass with a warning.
 	Warn Enforcement = "warn"
-	// Off says nothing.
+	// Off disables the check.
 	Off Enforcement = "off"
 )
 
-// Enforcements returns every enforcement, the strictest first.
+// Enforcements returns all enforcement levels, strictest first.
 func Enforcements() []Enforcement {
 	return []Enforcement{Error, Warn, Off}
 }
 
-// WeakerThan says that e lets pass what other would refuse or report.
+// WeakerThan reports whether e is less strict than other.
 func (e Enforcement) WeakerThan(other Enforcement) bool {
 	return slices.Index(Enforcements(), e) > slices.Index(Enforcements(), other)
 }
 
-// Accounting is what is compared with the limit.
+// Accounting is the method of counting storage.
 type Accounting string
 
-// The accountings.
+// The accounting methods.
 const (
-	// Reserved counts what the settings of all topics let them hold.
+	// Reserved counts reservations, and the projected size of topics without a size limit.
 	Reserved Accounting = "reserved"
-	// Measured counts what is on the brokers' disks, and the expected growth of a plan.
+	// Measured counts the projected size of every topic.
 	Measured Accounting = "measured"
 )
 
-// Accountings returns every accounting.
+// Accountings returns all accounting methods.
 func Accountings() []Accounting {
 	return []Accounting{Reserved, Measured}
 }
 
-// Settings are storage_quota as the user set it. The zero Settings enforce nothing.
+// Settings is the storage_quota block. The zero value enforces nothing.
 type Settings struct {
-	// CapacityBytes is the storage of the instance; 0 is not known.
+	// CapacityBytes is the configured capacity, or 0 if it is not set.
 	CapacityBytes int64
-	// LimitPercent is the part of the storage that may be used, 1 to 100.
+	// LimitPercent is the usable percentage of the capacity, from 1 to 100.
 	LimitPercent int64
-	// Enforcement is what happens beyond the limit.
-	Enforcement Enforcement
-	// Accounting is what is compared with the limit; "" is [Reserved].
+	Enforcement  Enforcement
+	// Accounting is [Reserved] if it is empty.
 	Accounting Accounting
 	// MaxPartitions limits the partitions of all counted topics, without replicas. 0 is no limit.
 	MaxPartitions int64
@@ -64,7 +63,7 @@ type Settings struct {
 	MaxReplicasPerBroker int64
 }
 
-// HasCapacity says whether the capacity is set.
+// HasCapacity reports whether capacity_bytes is set.
 func (s Settings) HasCapacity() bool {
 	return s.CapacityBytes > 0
 }
@@ -89,7 +88,7 @@ func (s Settings) HasLimit() bool {
 	return s.LimitsStorage() || s.LimitsPartitions()
 }
 
-// Enforced says whether there is a limit that refuses, or at least warns.
+// Enforced reports whether there is a limit that causes errors or warnings.
 func (s Settings) Enforced() bool {
 	return s.HasLimit() && s.Enforcement != Off
 }

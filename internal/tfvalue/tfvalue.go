@@ -20,16 +20,15 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 )
 
-// numberPrecision is Terraform's own for numbers, in bits: whole numbers of any
-// size that occurs here stay exact.
+// numberPrecision is the precision of Terraform's numbers in bits, which keeps all our integers exact.
 const numberPrecision = 512
 
-// Number is a whole number of any size, exact.
+// Number converts a big integer exactly.
 func Number(n *big.Int) types.Number {
 	return types.NumberValue(new(big.Float).SetPrec(numberPrecision).SetInt(n))
 }
 
-// Decimal is a decimal text as a number, as Terraform itself would read it.
+// Decimal parses a decimal string as Terraform would. It returns null if the string is invalid.
 func Decimal(text string) types.Number {
 	parsed, _, err := big.ParseFloat(text, 10, numberPrecision, big.ToNearestEven)
 	if err != nil {
@@ -38,17 +37,17 @@ func Decimal(text string) types.Number {
 	return types.NumberValue(parsed)
 }
 
-// WholeNumber is an int64 whose error for other numbers, such as 10 / 4, is about the number and not about the
-// provider: the framework's own type fails while it converts, before any validator.
+// WholeNumber is an Int64 type with a helpful error for values such as 10 / 4. The framework's type fails during
+// conversion, before any validator runs, with a message that blames the provider.
 type WholeNumber struct{ basetypes.Int64Type }
 
-// Equal accepts the type of its values, which are plain ones.
+// Equal also accepts Int64Type, because the values of this type are plain Int64 values.
 func (t WholeNumber) Equal(other attr.Type) bool {
 	_, same := other.(WholeNumber)
 	return same || t.Int64Type.Equal(other)
 }
 
-// ValueFromTerraform converts what [wholeNumber.Validate] refuses to an unknown value.
+// ValueFromTerraform converts invalid numbers to an unknown value, so that [WholeNumber.Validate] can report them.
 func (t WholeNumber) ValueFromTerraform(ctx context.Context, in tftypes.Value) (attr.Value, error) {
 	if value, err := t.Int64Type.ValueFromTerraform(ctx, in); err == nil {
 		return value, nil
@@ -56,7 +55,7 @@ func (t WholeNumber) ValueFromTerraform(ctx context.Context, in tftypes.Value) (
 	return types.Int64Unknown(), nil
 }
 
-// Validate is called after the conversion.
+// Validate rejects fractions and numbers that overflow an int64. The framework calls it after the conversion.
 func (t WholeNumber) Validate(ctx context.Context, in tftypes.Value, at path.Path) diag.Diagnostics {
 	if _, err := t.Int64Type.ValueFromTerraform(ctx, in); err == nil {
 		return nil
@@ -67,13 +66,13 @@ func (t WholeNumber) Validate(ctx context.Context, in tftypes.Value, at path.Pat
 	if given.IsInt() {
 		title, detail = "Value is too large", "must be at most 9223372036854775807"
 	}
-	if at.Equal(path.Empty()) { // of a function, whose error Terraform ends with a full stop
+	if at.Equal(path.Empty()) { // a function argument; Terraform appends the period
 		return diag.Diagnostics{diag.NewErrorDiagnostic(title, strings.TrimPrefix(detail, "= "))}
 	}
 	return diag.Diagnostics{diag.NewAttributeErrorDiagnostic(at, title, fmt.Sprintf("%s %s.", at, detail))}
 }
 
-// Strings are strings; never null, so that they can be counted.
+// Strings converts a slice. The result is never nil, because Terraform's length() fails on null.
 func Strings(values []string) []types.String {
 	out := make([]types.String, 0, len(values))
 	for _, value := range values {
@@ -82,7 +81,7 @@ func Strings(values []string) []types.String {
 	return out
 }
 
-// Amount is an amount as Terraform has it; null when unbounded.
+// Amount converts an amount to a number of bytes, or to null if it is unbounded.
 func Amount(amount reservation.Amount) types.Int64 {
 	if bytes, bounded := amount.Bounded(); bounded {
 		return types.Int64Value(bytes)
@@ -90,10 +89,10 @@ func Amount(amount reservation.Amount) types.Int64 {
 	return types.Int64Null()
 }
 
-// ClusterDefault is how a configuration writes that the cluster chooses the replication factor.
+// ClusterDefault is the replication factor that selects the cluster's default.
 const ClusterDefault = -1
 
-// Names turns typed words into strings.
+// Names converts enum values to strings.
 func Names[T ~string](words []T) []string {
 	texts := make([]string, 0, len(words))
 	for _, word := range words {
@@ -102,7 +101,7 @@ func Names[T ~string](words []T) []string {
 	return texts
 }
 
-// IsNull says that a value is absent.
+// IsNull reports whether a value is nil, null, or a dynamic value that wraps null.
 func IsNull(value attr.Value) bool {
 	if value == nil || value.IsNull() {
 		return true

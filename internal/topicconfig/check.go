@@ -15,57 +15,53 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// Support is whether a cluster tiers at all: remote.log.storage.system.enable as
-// far as it could be read.
+// Support is the cluster's remote.log.storage.system.enable, if it can be read.
 type Support int
 
-// What a cluster's switch can be.
+// The values of [Support].
 const (
 	SupportUnknown Support = iota
 	SupportOff
 	SupportOn
 )
 
-// Tiering is what decides, beside the settings, what a topic may have.
+// Tiering describes the properties of a cluster that the tiered storage and segment rules depend on.
 type Tiering struct {
-	// Version is Kafka's. Where it is not known, rules of some versions only are not checked.
+	// Version is the Kafka version. If it is unknown, version-specific rules are skipped.
 	Version Version
-	// ZooKeeper says that this is 3.9 with ZooKeeper.
+	// ZooKeeper is set for Kafka 3.9 in ZooKeeper mode.
 	ZooKeeper bool
-	// MSK adds the rules of Amazon MSK's Standard brokers to Kafka's.
+	// MSK enables the additional rules for Amazon MSK Standard brokers.
 	MSK bool
-	// Service is what the platform's service allows its topics; nil: all that Kafka does.
+	// Service has the restrictions of a hosted service, or is nil if there are none.
 	Service *Rules
-	// Login is who gets a right that is missing.
+	// Login is used to explain how to grant a missing permission.
 	Login problem.Login
-	// System is the cluster's own switch.
+	// System is whether the brokers have tiered storage enabled.
 	System Support
-	// CheckIntervalMs is log.retention.check.interval.ms in milliseconds. 0 is not
-	// known: Kafka's default of 300000 is assumed.
+	// CheckIntervalMs is log.retention.check.interval.ms. If it is 0, Kafka's default is assumed.
 	CheckIntervalMs int64
 }
 
-// TieredChange is one change of a topic, or its creation.
+// TieredChange is the creation or update of one topic.
 type TieredChange struct {
-	Topic string // its name, for the text
-	// Before are the effective settings now; nil where the topic does not exist.
+	Topic string
+	// Before is the current effective configuration, or nil for a new topic.
 	Before Settings
 	// OwnBefore are the keys of Before that the topic overrides.
 	OwnBefore map[string]bool
-	// After are the effective settings as planned: the topic's own over what it
-	// inherits. Rules that need an absent key are not checked, except that tiering and
-	// remote.log.copy.disable are off where they are absent.
+	// After is the planned effective configuration. Rules that need a missing key are skipped, except that
+	// remote.storage.enable and remote.log.copy.disable default to false.
 	After   Settings
-	Own     map[string]bool // keys of After that the topic itself sets
+	Own     map[string]bool // keys of After that the topic overrides
 	Unknown map[string]bool // keys whose planned value is not known yet
-	// Changed are the keys that the change is about, [Throughput] among them; nil: all.
-	// Only rules about one of them are checked.
+	// Changed limits the check to rules that involve one of these keys, which can include [Throughput] and
+	// [Partitions]. If it is nil, all rules are checked.
 	Changed   map[string]bool
 	MayDelete bool // consent to lose the remote data
 	// LoadBefore and Load describe the topic before and after the change.
 	LoadBefore, Load Load
-	// WasDisabled is set where tiering was switched off once on this topic: on Amazon
-	// MSK that is for ever.
+	// WasDisabled is set if tiered storage was disabled on this topic before, which is permanent on Amazon MSK.
 	WasDisabled bool
 }
 
@@ -80,13 +76,11 @@ type Load struct {
 // Partitions stands for the number of partitions in [TieredChange.Changed].
 const Partitions = "partitions"
 
-// Throughput stands for the rate of a topic in [TieredChange.Changed]; it is no
-// setting of Kafka's.
+// Throughput stands for the topic's write rate in [TieredChange.Changed]. It is not a Kafka setting.
 const Throughput = "throughput_bytes_per_second"
 
-// Check holds a change against the rules of tiered storage and of segments: errors
-// first, in a fixed order. Where there are errors they are all: warnings would be about
-// a topic that does not come about.
+// Check validates a change against the tiered storage and segment rules, and returns the problems by severity. If there
+// are errors, it omits the warnings, because the change will not be applied.
 func (t Tiering) Check(change TieredChange) []problem.Problem {
 	c := &check{Tiering: t, TieredChange: change}
 	c.cluster()
@@ -110,14 +104,14 @@ func (t Tiering) Check(change TieredChange) []problem.Problem {
 	return c.problems
 }
 
-// check reads one change and collects what is wrong with it.
+// check gives the rules access to one change and collects their problems.
 type check struct {
 	Tiering
 	TieredChange
 	problems []problem.Problem
 }
 
-// keys are the settings that a rule is about, the one at fault first.
+// keys are the settings that a rule involves, starting with the most likely cause.
 type keys []string
 
 func (c *check) errorf(title string, about keys, format string, args ...any) {
@@ -128,7 +122,8 @@ func (c *check) warnf(title string, about keys, format string, args ...any) {
 	c.add(problem.Warning, title, about, fmt.Sprintf(format, args...))
 }
 
-// add reports a problem at the first of its keys that the change is about, if any.
+// add reports a problem at the first of its keys that changes, or drops it if none does. The text continues a sentence
+// that starts with the topic's name.
 func (c *check) add(severity problem.Severity, title string, about keys, text string) {
 	i := slices.IndexFunc(about, func(key string) bool { return c.Changed == nil || c.Changed[key] })
 	if i >= 0 {
@@ -138,8 +133,8 @@ func (c *check) add(severity problem.Severity, title string, about keys, text st
 	}
 }
 
-// number reads a planned whole number; false where it is unknown, absent or unreadable,
-// or outside its own limits, which [Settings.Validate] reports.
+// number returns a planned integer setting. It returns false if the value is unknown, missing or invalid.
+// [Settings.Validate] reports invalid values.
 func (c *check) number(key string) (int64, bool) {
 	n, err := c.After.Integer(key)
 	return n, err == nil && !c.Unknown[key] && specsByKey[key].check(c.After[key]) == nil
@@ -151,7 +146,7 @@ func (c *check) numbers(a, b string) (x, y int64, ok bool) {
 	return x, y, okX && okY
 }
 
-// policy reads the planned cleanup.policy.
+// policy returns the planned cleanup.policy, or false if it is unknown, missing or invalid.
 func (c *check) policy() (Policy, bool) {
 	if _, has := c.After[CleanupPolicy]; !has || c.Unknown[CleanupPolicy] {
 		return Policy{}, false
@@ -172,21 +167,21 @@ func (c *check) wasTiered() bool {
 	return c.Before.IsTiered()
 }
 
-// stopped reports whether the topic is tiered and copies no more.
+// stopped reports whether the topic is tiered but no longer copies segments to the remote tier.
 func (c *check) stopped() bool {
 	return c.tiered() && !c.Unknown[RemoteLogCopyDisable] && c.After.IsTrue(RemoteLogCopyDisable)
 }
 
-// copies reports whether the topic is tiered and goes on copying.
+// copies reports whether the topic is tiered and copies segments to the remote tier.
 func (c *check) copies() bool {
 	return c.tiered() && !c.Unknown[RemoteLogCopyDisable] && !c.After.IsTrue(RemoteLogCopyDisable)
 }
 
-// value is a setting with its planned value, and where that comes from if it is not
-// the topic's own.
+// value formats a planned setting for a message.
 func (c *check) value(key string) string { return c.After.Explain(key, c.Own[key]) }
 
-// Explain is a setting with its value and what that means to people: retention.ms = 604800000 (7 d).
+// Explain formats a setting for a message, as in "retention.ms = 604800000 (7 d)". Inherited values are marked as the
+// cluster's default.
 func (s Settings) Explain(key string, own bool) string {
 	text := cmp.Or(s[key], `""`)
 	if n, err := s.Integer(key); err == nil {
@@ -201,8 +196,8 @@ func (s Settings) Explain(key string, own bool) string {
 	return key + " = " + text + " (the cluster's default)"
 }
 
-// offer is the sentence that offers a value for a key; empty where this cluster would
-// refuse it. The bound is "", "at least " or "at most ".
+// offer returns a sentence that suggests a value, or "" if the cluster would reject that value. bound is "", "at least
+// " or "at most ".
 func (c *check) offer(key, bound string, n int64) string {
 	if !c.accepts(key, n) {
 		return ""
@@ -210,7 +205,7 @@ func (c *check) offer(key, bound string, n int64) string {
 	return " Set " + key + " to " + bound + amount(key, n) + "."
 }
 
-// accepts reports whether this cluster takes a number beside the other settings.
+// accepts reports whether the cluster would accept a value, given the other planned settings.
 func (c *check) accepts(key string, n int64) bool {
 	least := specsByKey[key].Limits.Least
 	if key == SegmentBytes {
@@ -232,7 +227,7 @@ func (c *check) accepts(key string, n int64) bool {
 	return n >= least && CheckAs(specsByKey[key].Type, key, strconv.FormatInt(n, 10)) == nil
 }
 
-// amount prints a number with what it means to people: 604800000 (7 d).
+// amount formats a value with its readable form, as in "604800000 (7 d)".
 func amount(key string, n int64) string {
 	text := strconv.FormatInt(n, 10)
 	if readable := readable(key, n); readable != "" {
@@ -255,7 +250,7 @@ func readable(key string, n int64) string {
 	return ""
 }
 
-// span prints a time in its two largest units, cut and not rounded.
+// span formats a duration, truncated to its two largest units.
 func span(ms int64) string {
 	if ms > 1000*yearMs {
 		return "more than 1000 years"
@@ -264,7 +259,7 @@ func span(ms int64) string {
 	return strings.Join(parts[:min(len(parts), 4)], " ")
 }
 
-// size prints bytes in a readable unit, exactly if that is short.
+// size formats bytes exactly if the result is short, and approximately otherwise.
 func size(n int64) string {
 	if exact := units.FormatBytes(n); len(exact) <= len("1023 GiB") {
 		return exact

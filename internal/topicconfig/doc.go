@@ -1,17 +1,15 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package topicconfig knows Kafka's topic settings: their names, types, limits and
-// defaults, when two spellings of a value mean the same, and which values do not go together.
+// Package topicconfig describes Kafka's topic settings: their names, types, ranges and defaults, and the rules between
+// them.
 //
-// Settings come as text from people and from brokers, which write the same value in
-// different ways. So a plan compares meaning: [Equal] for one value, [Diff] for two maps.
+// Settings are strings, and users and brokers can spell the same value differently. [Equal] and [Diff] therefore
+// compare parsed values.
 //
-// [Settings.Validate] and [CheckName] refuse what every Kafka refuses, and [Rules] what a
-// service does not allow beyond that. [Tiering.Check] holds a change of a topic against the
-// rules between settings, which depend on the version and the platform; each rule makes
-// its own [Problem], text included.
+// [Settings.Validate] and [CheckName] reject what every Kafka version rejects. [Rules] adds the restrictions of hosted
+// services. [Tiering.Check] validates combinations of settings, which depend on the version and the platform.
 //
-// The table in spec.go follows LogConfig.java of Apache Kafka 4.4; a key that it does not
-// list (a vendor's own) is text, compared without outer blanks.
+// The table in spec.go follows LogConfig.java in Apache Kafka 4.4. Other keys, such as vendor extensions, are compared
+// as trimmed strings.
 package topicconfig

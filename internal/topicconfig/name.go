@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// MaxName is the longest name that Kafka gives a topic (Topic.java, Apache Kafka 4.4).
+// MaxName is the maximum length of a topic name (Topic.java, Apache Kafka 4.4).
 const MaxName = 249
 
 // CheckName checks a topic's name by the rules of Topic.java, Apache Kafka 4.4.
@@ -35,31 +35,28 @@ func isNameCharacter(r rune) bool {
 	return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || r == '.' || r == '_' || r == '-'
 }
 
-// MetricName is a topic's name as Kafka's metrics have it. Two topics cannot share one (Topic.hasCollision,
-// Apache Kafka 4.4).
+// MetricName returns a topic's name as it appears in Kafka's metrics. It must be unique in a cluster
+// (Topic.hasCollision, Apache Kafka 4.4).
 func MetricName(name string) string {
 	return strings.ReplaceAll(name, ".", "_")
 }
 
-// internalNames are the topics that Kafka makes and reads itself: the
-// internal topics of Topic.java, the metadata log of KRaft, and the metadata of
-// tiered storage (TopicBasedRemoteLogMetadataManagerConfig.java), which brokers do
-// not flag; Apache Kafka 4.4.
+// internalNames lists the topics that Apache Kafka 4.4 manages itself: those in Topic.java, the KRaft metadata log, and
+// the tiered storage metadata (TopicBasedRemoteLogMetadataManagerConfig.java), which brokers do not flag as internal.
 var internalNames = []string{
 	"__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata", "__remote_log_metadata",
 }
 
-// IsInternal reports whether a name belongs to a topic of Kafka's own.
+// IsInternal reports whether name is one of Kafka's internal topics.
 func IsInternal(name string) bool {
 	return slices.Contains(internalNames, name)
 }
 
-// Nearest returns the one of several keys that a misspelt one most likely means;
-// empty where none is really near, or two are as near as each other. Case, and
-// underscores or dashes in place of dots, never count.
+// Nearest returns the most likely correction of a misspelled key, or "" if no candidate is close or the best two are
+// tied. It ignores case and treats underscores and hyphens as periods.
 func Nearest(key string, among []string) string {
 	folded := fold(key)
-	// One slip in five characters is a misspelling, and so are three at most.
+	// Allow one typo per five characters, up to three.
 	nearest, best, tied := "", min(3, len(folded)/5)+1, false
 	for _, candidate := range among {
 		switch d := distance(folded, fold(candidate)); {
@@ -79,8 +76,8 @@ func fold(key string) string {
 	return strings.NewReplacer("_", ".", "-", ".").Replace(strings.ToLower(strings.TrimSpace(key)))
 }
 
-// distance is the number of characters to insert, delete, replace or swap with
-// their neighbour to turn one text into the other (optimal string alignment).
+// distance is the optimal string alignment distance: the number of insertions, deletions, substitutions and adjacent
+// transpositions that turn a into b.
 func distance(a, b string) int {
 	var before, above []int
 	row := make([]int, len(b)+1)

@@ -3,19 +3,18 @@
 
 package topicconfig
 
-// The rules of segments, which hold without tiered storage too unless they say otherwise.
-// Where no other source is named it is UnifiedLog.java, Apache Kafka 4.4.
+// These rules also apply to topics without tiered storage. Unless noted, the source is UnifiedLog.java, Apache Kafka
+// 4.4.
 
 const (
-	// LeastSegmentBytes is the least segment.bytes from 4.1 on (LogConfig.java, Apache Kafka 4.1).
+	// LeastSegmentBytes is the minimum segment.bytes in Kafka 4.1 and later (LogConfig.java, Apache Kafka 4.1).
 	LeastSegmentBytes = 1 << 20
 	timeEntryBytes    = 12 // TimeIndex.java, Apache Kafka 4.4
 	yearMs            = 365 * dayMs
 )
 
-// segmentSize: 4.1 refuses segment.bytes below 1048576, and does not start where a topic
-// has it from before. The upgrade notes of 4.0 announce that, but its brokers take 14, as
-// all before. Services have limits of their own.
+// segmentSize checks the minimum of Kafka 4.1, whose brokers do not even start if an existing topic is below it. The
+// 4.0 upgrade notes announce that minimum, but 4.0 still accepts 14 bytes. Hosted services have their own limits.
 func (c *check) segmentSize() {
 	segment, ok := c.number(SegmentBytes)
 	if !ok || segment >= LeastSegmentBytes || c.Service != nil || c.MSK && c.tiered() {
@@ -34,8 +33,8 @@ func (c *check) segmentSize() {
 	}
 }
 
-// indexSize: Kafka takes 4, but an index below 12 cannot hold one entry of a time index, so
-// every append would close a segment (TimeIndex.java, Apache Kafka 4.4). By our choice.
+// indexSize is stricter than Kafka, which accepts 4 bytes. An index below 12 bytes has no room for a time index entry,
+// so every append would roll a segment (TimeIndex.java, Apache Kafka 4.4).
 func (c *check) indexSize() {
 	if index, ok := c.number(SegmentIndexBytes); ok && index < timeEntryBytes {
 		c.errorf("segment.index.bytes is too small", keys{SegmentIndexBytes},
@@ -44,8 +43,8 @@ func (c *check) indexSize() {
 	}
 }
 
-// localOnMSK: a topic whose tiered storage is switched off keeps its data for the local limits, and from Kafka 3.9 on
-// for the total (MSK Developer Guide, disabling tiered storage on a topic).
+// localOnMSK warns that Amazon MSK before Kafka 3.9 keeps enforcing local retention after tiered storage is disabled.
+// Later versions use the total retention (MSK Developer Guide, disabling tiered storage on a topic).
 func (c *check) localOnMSK() {
 	for _, d := range dimensions {
 		local, total, ok := c.numbers(d.local, d.total)

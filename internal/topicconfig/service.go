@@ -8,11 +8,11 @@ import (
 	"slices"
 )
 
-// Rules are what a service allows its topics, which is less than Kafka does.
+// Rules are the restrictions that a hosted service puts on topics.
 type Rules struct {
-	// MaxName is the longest name.
+	// MaxName is the maximum length of a topic name.
 	MaxName int
-	// ReplicationFactor is the only one there is; 0: the topic decides.
+	// ReplicationFactor is the required replication factor, or 0 if any is allowed.
 	ReplicationFactor int64
 
 	keys map[string]Spec
@@ -24,12 +24,12 @@ const (
 	tib = 1 << 40
 )
 
-// EventStreamsRules are those of IBM Event Streams. Keys: the admin REST API,
-// and message.audit.enable of IBM's own Terraform provider. Ranges: the service's
-// FAQ on topic settings, in binary units; where it differs from Kafka or from itself,
-// the wider range that Kafka can hold (segment.bytes is an int, and indexes
-// end at 1 GiB). No range holds -1, so retention.bytes has to be set or left out.
-// The replication factor is fixed, and a name has at most 200 characters.
+// EventStreamsRules returns the restrictions of IBM Event Streams.
+//
+// The keys come from its admin REST API, and message.audit.enable from IBM's Terraform provider. The ranges come from
+// its FAQ on topic settings, read as binary units. If the FAQ contradicts Kafka or itself, the widest range that Kafka
+// supports is used: segment.bytes is an int, and indexes end at 1 GiB. No range includes -1, so retention.bytes must be
+// finite or omitted.
 func EventStreamsRules() Rules {
 	rules := Rules{MaxName: 200, ReplicationFactor: 3, keys: map[string]Spec{
 		"message.audit.enable": {Key: "message.audit.enable", Type: Bool},
@@ -42,10 +42,8 @@ func EventStreamsRules() Rules {
 	return rules
 }
 
-// MSKExpressRules are those of Amazon MSK's Express brokers (MSK Developer Guide,
-// read and write configurations of Express brokers): no setting for segments, indexes or
-// tiers, a replication factor of 3, compaction within no less than 7 days. Names are
-// Kafka's own length.
+// MSKExpressRules returns the restrictions of Amazon MSK Express brokers, which have no segment, index or tiered
+// storage settings (MSK Developer Guide, read and write configurations of Express brokers).
 func MSKExpressRules() Rules {
 	rules := Rules{MaxName: MaxName, ReplicationFactor: 3, keys: map[string]Spec{}}
 	rules.allow(
@@ -56,8 +54,8 @@ func MSKExpressRules() Rules {
 	return rules
 }
 
-// ApsaraMQRules are those of ApsaraMQ for Kafka, as its API has them (alikafka 2019-09-16, UpdateTopicConfig). Segments
-// have 1 GiB, which no topic can change ("When are historical messages deleted").
+// ApsaraMQRules returns the restrictions of ApsaraMQ for Kafka (API alikafka 2019-09-16, UpdateTopicConfig). Its
+// segment size is fixed at 1 GiB ("When are historical messages deleted").
 func ApsaraMQRules() Rules {
 	rules := Rules{MaxName: MaxName, keys: map[string]Spec{}}
 	rules.allow(
@@ -82,7 +80,7 @@ func (r Rules) limit(key string, limits Limits) {
 	r.keys[key] = spec
 }
 
-// Keys lists the settings that a topic may have, in order.
+// Keys returns the sorted names of the allowed settings.
 func (r Rules) Keys() []string {
 	return slices.Sorted(maps.Keys(r.keys))
 }
@@ -93,8 +91,8 @@ func (r Rules) Allows(key string) bool {
 	return ok
 }
 
-// Fit returns the largest number, up to n, that an allowed setting takes; false
-// where the range begins above n.
+// Fit returns the largest allowed value up to n. It returns false if the setting is not allowed or its minimum exceeds
+// n.
 func (r Rules) Fit(key string, n int64) (int64, bool) {
 	limits := r.keys[key].Limits
 	if !limits.bounded() {
@@ -103,7 +101,7 @@ func (r Rules) Fit(key string, n int64) (int64, bool) {
 	return min(n, limits.Most), n >= limits.Least
 }
 
-// Check holds the value of an allowed setting against the service's range.
+// Check validates the value of an allowed setting against the service's range.
 func (r Rules) Check(key, value string) *InvalidError {
 	return r.keys[key].check(value)
 }

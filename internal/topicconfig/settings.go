@@ -13,11 +13,10 @@ import (
 	"strings"
 )
 
-// Settings maps Kafka's setting names to their text. A key that is absent is not
-// set; there is no other way to say so.
+// Settings maps Kafka setting names to values. A setting is unset only if its key is absent.
 type Settings map[string]string
 
-// Over returns a new map: s laid over base, so that a key of s wins.
+// Over merges s and base into a new map, in which s takes precedence.
 func (s Settings) Over(base Settings) Settings {
 	merged := make(Settings, max(len(base), len(s))) // most keys are in both
 	maps.Copy(merged, base)
@@ -25,26 +24,25 @@ func (s Settings) Over(base Settings) Settings {
 	return merged
 }
 
-// Keys returns the keys in order.
+// Keys returns the sorted keys.
 func (s Settings) Keys() []string {
 	return slices.Sorted(maps.Keys(s))
 }
 
-// Change is what turns one map of overrides into another, by meaning.
+// Change is the difference between two sets of overrides.
 type Change struct {
-	// Set holds the keys that are new or really differ, with their new text.
+	// Set contains the added and changed settings.
 	Set Settings
-	// Remove lists the keys that fall back to the broker's default, in order.
+	// Remove lists the keys that revert to the cluster default.
 	Remove []string
 }
 
-// Empty reports whether the two maps mean the same.
+// Empty reports whether nothing changes.
 func (c Change) Empty() bool {
 	return len(c.Set) == 0 && len(c.Remove) == 0
 }
 
-// Diff returns the change from one map of overrides to another. Values that are
-// equal by meaning ([Equal]) are no change, however they are written.
+// Diff returns the change from one set of overrides to another. It ignores values that are [Equal].
 func Diff(from, to Settings) Change {
 	change := Change{Set: Settings{}}
 	for key, value := range to {
@@ -60,27 +58,25 @@ func Diff(from, to Settings) Change {
 	return change
 }
 
-// InvalidError is a value that its key cannot have.
+// InvalidError reports an invalid value of a setting.
 type InvalidError struct {
-	// Key and Value are what was written.
 	Key, Value string
 	// Want completes the sentence "must be …".
 	Want string
 }
 
-// Error names key, value and what would be right.
 func (e *InvalidError) Error() string {
 	return fmt.Sprintf("%s = %q must be %s", e.Key, e.Value, e.Want)
 }
 
-// Equal reports whether two texts mean the same value of a key. Texts that cannot be
-// read as the key's type are equal only if they are the same text.
+// Equal reports whether a and b are equivalent values of a setting. Values that cannot be parsed are equal only if they
+// are identical.
 func Equal(key, a, b string) bool {
 	spec, _ := SpecOf(key)
 	return spec.equal(a, b)
 }
 
-// EqualAs is [Equal] for a key that a cluster declares with a type of its own.
+// EqualAs is like [Equal], but uses the type that the cluster reports for the key.
 func EqualAs(declared Type, key, a, b string) bool {
 	return Spec{Key: key, Type: declared}.equal(a, b)
 }
@@ -94,12 +90,10 @@ func (s Spec) equal(a, b string) bool {
 	return errA == nil && errB == nil && normalA == normalB
 }
 
-// Normalize returns the text that stands for every spelling of the same value:
-// plain decimal digits, lower-case booleans, the shortest decimal of a double, and
-// lists without blanks. The order and repetition of words in cleanup.policy have no
-// meaning, and every negative retention.bytes is -1, no limit (UnifiedLog.java, Apache
-// Kafka 4.4). Outer blanks never count: Kafka trims a value before it parses it
-// (ConfigDef.parseType, Apache Kafka 4.4). The error is an [*InvalidError].
+// Normalize returns the canonical form of a value, or an [*InvalidError]: decimal integers, lowercase booleans, the
+// shortest form of a double, and lists without spaces. cleanup.policy is sorted and deduplicated. Any negative
+// retention.bytes becomes -1 (UnifiedLog.java), and surrounding whitespace is trimmed (ConfigDef.parseType, both Apache
+// Kafka 4.4).
 func Normalize(key, value string) (string, error) {
 	spec, _ := SpecOf(key)
 	normal, err := spec.normalize(value)
@@ -145,8 +139,7 @@ func (s Spec) normalize(value string) (string, *InvalidError) {
 	return trimmed, nil
 }
 
-// Integer reads the value of a key as the whole number that Kafka would read. The
-// error is an [*InvalidError].
+// Integer parses a setting as Kafka would. The error is an [*InvalidError].
 func (s Settings) Integer(key string) (int64, error) {
 	spec, _ := SpecOf(key)
 	n, err := spec.integer(s[key])
@@ -156,8 +149,7 @@ func (s Settings) Integer(key string) (int64, error) {
 	return n, nil
 }
 
-// integer reads a decimal of the width that Kafka gives the key: int is 32 bits, long
-// is 64 (ConfigDef.parseType, Apache Kafka 4.4).
+// integer parses a 32-bit int or a 64-bit long (ConfigDef.parseType, Apache Kafka 4.4).
 func (s Spec) integer(value string) (int64, *InvalidError) {
 	bits, want := 64, "a whole number from -9223372036854775808 to 9223372036854775807"
 	if s.Type == Int {
@@ -173,17 +165,16 @@ func (s Spec) integer(value string) (int64, *InvalidError) {
 	return n, nil
 }
 
-// Policy is a cleanup.policy read into its parts.
+// Policy is a parsed cleanup.policy.
 type Policy struct {
-	// Delete: old segments are deleted by time or size.
+	// Delete enables time-based and size-based retention.
 	Delete bool
-	// Compact: only the newest record of each key stays.
+	// Compact enables log compaction.
 	Compact bool
 }
 
-// Policy reads cleanup.policy. An empty one has both parts false (Kafka from 4.2 on
-// keeps such a topic's data for ever); a word that Kafka does not know is an
-// [*InvalidError].
+// Policy parses cleanup.policy. An empty policy has both fields false; Kafka 4.2 and later then keep the data forever.
+// The error is an [*InvalidError].
 func (s Settings) Policy() (Policy, error) {
 	var policy Policy
 	for _, word := range splitList(s[CleanupPolicy]) {
@@ -199,17 +190,17 @@ func (s Settings) Policy() (Policy, error) {
 	return policy, nil
 }
 
-// IsTiered says that the settings enable tiered storage.
+// IsTiered reports whether the settings enable tiered storage.
 func (s Settings) IsTiered() bool {
 	return s.IsTrue(RemoteStorageEnable)
 }
 
-// IsTrue reads a switch, which is off where it is absent or unreadable.
+// IsTrue returns a boolean setting, or false if it is missing or invalid.
 func (s Settings) IsTrue(key string) bool {
 	return Equal(key, s[key], "true")
 }
 
-// splitList cuts a Kafka list at its commas and drops blanks and empty items.
+// splitList splits a comma-separated list, trims the items and drops empty ones.
 func splitList(value string) []string {
 	var items []string
 	for item := range strings.SplitSeq(value, ",") {
@@ -220,9 +211,8 @@ func splitList(value string) []string {
 	return items
 }
 
-// Validate checks every value: that its type can read it, and that no Kafka would
-// refuse it. The errors come in the order of the keys. Limits that depend on the
-// broker's version are for the broker, and those between settings for [Tiering.Check].
+// Validate returns the values that every Kafka version rejects, sorted by key. Version-specific ranges are left to the
+// broker, and combinations of settings to [Tiering.Check].
 func (s Settings) Validate() []*InvalidError {
 	var invalid []*InvalidError
 	for _, key := range s.Keys() {
@@ -234,8 +224,7 @@ func (s Settings) Validate() []*InvalidError {
 	return invalid
 }
 
-// CheckAs checks that a value can be read as the type that a cluster declares for
-// the key.
+// CheckAs validates a value against the type that the cluster reports for the key.
 func CheckAs(declared Type, key, value string) *InvalidError {
 	return Spec{Key: key, Type: declared}.check(value)
 }
@@ -251,7 +240,7 @@ func (s Spec) check(value string) *InvalidError {
 	return nil
 }
 
-// allow reports whether a value, as written and in normal form, is within the limits.
+// allow reports whether a value is within the limits. It needs both the raw and the normalized form.
 func (l Limits) allow(as Type, written, normal string) bool {
 	switch {
 	case as == Double && l.bounded():
@@ -266,8 +255,8 @@ func (l Limits) allow(as Type, written, normal string) bool {
 	return len(l.Words) == 0 || slices.Contains(l.Words, normal)
 }
 
-// allowList checks a list as it was written: Kafka refuses an empty item, as after a
-// trailing comma, in a list of words only (ThrottledReplicaListValidator, Apache Kafka 4.4).
+// allowList checks a raw list. Kafka rejects an empty item, such as after a trailing comma, in a list of enumerated
+// values but not in a list of replicas (ThrottledReplicaListValidator, Apache Kafka 4.4).
 func (l Limits) allowList(written string) bool {
 	if strings.TrimSpace(written) == "" {
 		return !l.Filled
@@ -285,7 +274,7 @@ func (l Limits) allowList(written string) bool {
 	return true
 }
 
-// isReplica reports whether a text is partition:broker.
+// isReplica reports whether text has the form partition:broker.
 func isReplica(text string) bool {
 	partition, broker, two := strings.Cut(text, ":")
 	return two && isDigits(partition) && isDigits(broker)

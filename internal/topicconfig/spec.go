@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// The names of the settings that the provider computes with (TopicConfig.java, Apache Kafka 4.4).
+// Names of the topic settings that the provider interprets (TopicConfig.java, Apache Kafka 4.4).
 const (
 	CleanupPolicy     = "cleanup.policy"
 	RetentionBytes    = "retention.bytes"
@@ -37,23 +37,22 @@ const (
 	RemoteCopyLagMs          = "remote.copy.lag.ms"
 	RemoteCopyLagBytes       = "remote.copy.lag.bytes"
 
-	// MSKDisablePolicy is Amazon MSK's own key: it goes with remote.storage.enable =
-	// false and is Delete there (MSK Developer Guide, disabling tiered storage on a topic).
+	// MSKDisablePolicy must be set to Delete to disable tiered storage on Amazon MSK (MSK Developer Guide, disabling
+	// tiered storage on a topic).
 	MSKDisablePolicy = "remote.log.msk.disable.policy"
 
 	LeaderThrottledReplicas   = "leader.replication.throttled.replicas"
 	FollowerThrottledReplicas = "follower.replication.throttled.replicas"
 )
 
-// The broker settings that decide what a topic gets when its creation leaves the
-// number out (ServerLogConfigs.java and ReplicationConfigs.java, Apache Kafka 4.4).
+// Broker settings for the default partition count and replication factor (ServerLogConfigs.java and
+// ReplicationConfigs.java, Apache Kafka 4.4).
 const (
 	NumPartitions            = "num.partitions"
 	DefaultReplicationFactor = "default.replication.factor"
 )
 
-// TieredKeys returns the settings that decide whether and how a topic is tiered,
-// without the totals that they are compared with.
+// TieredKeys returns the tiered storage settings. They do not include the total retention.
 func TieredKeys() []string {
 	return []string{
 		RemoteStorageEnable, LocalRetentionMs, LocalRetentionBytes,
@@ -61,14 +60,14 @@ func TieredKeys() []string {
 	}
 }
 
-// DeleteOnDisableKeys returns the settings that allow a change which switches tiering
-// off to delete the remote data: Kafka's own and that of Amazon MSK.
+// DeleteOnDisableKeys returns the Kafka and Amazon MSK settings that permit deleting remote data when tiered storage is
+// disabled.
 func DeleteOnDisableKeys() []string {
 	return []string{RemoteLogDeleteOnDisable, MSKDisablePolicy}
 }
 
-// KeySince returns the first version of Kafka that knows a tiered key; the zero
-// Version where every Kafka that tiers does (KIP-950 came with 3.9, KIP-1241 with 4.4).
+// KeySince returns the Kafka version that introduced a tiered storage setting (KIP-950 in 3.9, KIP-1241 in 4.4). It
+// returns the zero Version for the original settings.
 func KeySince(key string) Version {
 	switch key {
 	case RemoteLogCopyDisable, RemoteLogDeleteOnDisable:
@@ -79,17 +78,16 @@ func KeySince(key string) Version {
 	return Version{}
 }
 
-// IsUnlisted reports whether Kafka takes a setting that brokers list only where it is
-// set (ConfigDef.defineInternal in LogConfig.java, Apache Kafka 4.4).
+// IsUnlisted reports whether key is a valid setting that brokers only list if it is set (ConfigDef.defineInternal in
+// LogConfig.java, Apache Kafka 4.4).
 func IsUnlisted(key string) bool {
 	return key == "internal.segment.bytes"
 }
 
-// Type is how Kafka reads a setting's text (ConfigDef.Type, Apache Kafka 4.4).
+// Type is the data type of a setting (ConfigDef.Type, Apache Kafka 4.4).
 type Type int
 
-// The types that topic settings have. Text is the fallback for keys that Kafka
-// itself does not define.
+// The types of topic settings. Keys that Kafka does not define are treated as strings.
 const (
 	Text Type = iota
 	Bool
@@ -103,26 +101,25 @@ const (
 type Spec struct {
 	Key  string
 	Type Type
-	// Default is Kafka's own default in normal form.
+	// Default is Kafka's default, normalized.
 	Default string
-	// Limits are the values that Kafka takes.
+	// Limits are the values that Kafka accepts.
 	Limits Limits
-	// BrokerKeys are the broker settings that supply the topic's default; the first
-	// one that is set wins.
+	// BrokerKeys are the broker settings that supply the topic's default, in order of precedence.
 	BrokerKeys []string
 }
 
-// Limits are the values that a setting takes, of those that its type can read.
+// Limits restricts the values of a setting beyond its type.
 type Limits struct {
-	// Least and Most bound a number; both are allowed. Both 0: no bounds.
+	// The inclusive range of a number. If both are 0, any number is allowed.
 	Least, Most int64
-	// NotZero excludes 0 from the numbers between.
+	// NotZero excludes 0 from the range.
 	NotZero bool
-	// Words are what a text may be, or a list may consist of. None: any text.
+	// Words are the allowed strings or list items. If it is empty, any are allowed.
 	Words []string
 	// Filled forbids an empty list.
 	Filled bool
-	// Replicas is a list of partition:broker, or a single *.
+	// Replicas requires a list of partition:broker pairs, or a single *.
 	Replicas bool
 }
 
@@ -152,18 +149,16 @@ var (
 	policies = Limits{Words: []string{"delete", "compact"}, Filled: true}
 )
 
-// specs follows LogConfig.java, ServerTopicConfigSynonyms.java, BrokerCompressionType.java
-// and CompressionType.java of Apache Kafka 4.4, plus the two keys that 4.0 removed and
-// older brokers still know.
+// specs follows LogConfig.java, ServerTopicConfigSynonyms.java, BrokerCompressionType.java and CompressionType.java in
+// Apache Kafka 4.4. It also has two keys that 4.0 removed.
 //
-// Three limits are wider than that version's own, because older brokers take more and
-// the broker has the last word: segment.bytes (14 before 4.1, 1048576 since),
-// flush.messages (0 before 4.0) and cleanup.policy with a word twice. retention.bytes has
-// no limit: Kafka reads any negative number as none.
+// Three limits are wider than in 4.4, because older brokers accept more: segment.bytes (14 before 4.1, 1048576 since),
+// flush.messages (0 before 4.0) and duplicates in cleanup.policy. retention.bytes has no minimum, because Kafka treats
+// any negative value as unlimited.
 //
-// One is narrower. Some versions take an empty cleanup.policy (up to 4.0, and from 4.2 on,
-// where it keeps everything). It is refused here because it is more likely a forgotten
-// value; to keep everything, set retention.ms and retention.bytes.
+// One limit is narrower. Kafka accepts an empty cleanup.policy up to 4.0, and again from 4.2, where it keeps all data.
+// It is rejected here, because it is more likely a mistake. Unlimited retention.ms and retention.bytes have the same
+// effect.
 var specs = []Spec{
 	{CleanupPolicy, List, "delete", policies, []string{"log.cleanup.policy"}},
 	{
@@ -239,8 +234,7 @@ func Specs() []Spec {
 	return slices.Clone(specs)
 }
 
-// SpecOf returns the description of a key. An unknown key is a [Text] setting
-// without a default, and known is false.
+// SpecOf returns the spec of a key. An unknown key is described as a string without a default.
 func SpecOf(key string) (spec Spec, known bool) {
 	if spec, known = specsByKey[key]; known {
 		return spec, true
@@ -248,8 +242,7 @@ func SpecOf(key string) (spec Spec, known bool) {
 	return Spec{Key: key}, false
 }
 
-// KafkaDefaults returns what a topic gets where neither it nor its broker says
-// anything: the defaults of Apache Kafka itself, in normal form.
+// KafkaDefaults returns Apache Kafka's built-in topic defaults, normalized.
 func KafkaDefaults() Settings {
 	defaults := make(Settings, len(specs))
 	for _, spec := range specs {
@@ -258,9 +251,8 @@ func KafkaDefaults() Settings {
 	return defaults
 }
 
-// FromBroker translates a broker's own settings into the defaults that its topics
-// get, in the topics' names and units. What the broker does not set, or sets to
-// something unreadable, is left out.
+// FromBroker converts broker settings to topic defaults, with topic-level names and units. It omits missing and invalid
+// values.
 func FromBroker(broker map[string]string) Settings {
 	defaults := Settings{}
 	for _, spec := range specs {
@@ -274,10 +266,9 @@ func FromBroker(broker map[string]string) Settings {
 	return defaults
 }
 
-// TopicKey translates a setting that was written under a broker's name into the
-// topic's own name and unit, such as log.retention.hours = 168 into retention.ms
-// = 604800000. The value is empty where the broker's cannot be read. ok is false for a
-// key that no broker setting is called by, or that topics share with brokers.
+// TopicKey converts a broker setting to its topic-level equivalent, such as log.retention.hours = 168 to retention.ms =
+// 604800000. translated is empty if the value cannot be parsed. ok is false if there is no equivalent, or if it has the
+// same name.
 func TopicKey(brokerKey, value string) (key, translated string, ok bool) {
 	if _, shared := SpecOf(brokerKey); shared {
 		return "", "", false
@@ -290,8 +281,8 @@ func TopicKey(brokerKey, value string) (key, translated string, ok bool) {
 	return "", "", false
 }
 
-// topicValue converts a broker's hours and minutes to milliseconds. Any negative
-// number of them means "no limit", which topics spell -1 (LogConfig.java, Apache Kafka 4.4).
+// topicValue converts a broker's hours and minutes to milliseconds. Any negative value means unlimited, which is -1 for
+// topics (LogConfig.java, Apache Kafka 4.4).
 func topicValue(brokerKey, value string) string {
 	factor := int64(minuteMs)
 	switch {

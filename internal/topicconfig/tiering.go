@@ -11,18 +11,17 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 )
 
-// The rules of tiered storage. Where no other source is named it is, for errors, the topic
-// validation of LogConfig.java, which controllers run over their own defaults and the
-// topic's overrides, and for the rest UnifiedLog.java and RemoteLogManager.java, all of
+// Unless noted, the errors in this file follow the topic validation in LogConfig.java, which controllers run on the
+// topic's overrides and their own defaults. The warnings follow UnifiedLog.java and RemoteLogManager.java. All are from
 // Apache Kafka 4.4.
 
-// Values of local retention that are no numbers (LogConfig.java, Apache Kafka 4.4).
+// Special values of local retention (LogConfig.java, Apache Kafka 4.4).
 const (
-	followTotal = -2 // the same as the total
+	followTotal = -2
 	noLimit     = -1
 )
 
-// dimension is one of the two ways to limit a topic, by time and by size.
+// dimension groups the settings of either time-based or size-based retention.
 type dimension struct{ local, total, lag, longer string }
 
 var (
@@ -31,8 +30,8 @@ var (
 	dimensions = []dimension{byTime, bySize}
 )
 
-// cluster: no topic can be tiered where remote.log.storage.system.enable is off. In KRaft
-// the controllers' own file decides, which DescribeConfigs on a broker need not show.
+// cluster checks that the cluster supports tiered storage. In KRaft, the controllers' configuration decides, which can
+// differ from what DescribeConfigs reports for a broker.
 func (c *check) cluster() {
 	switch {
 	case c.predatesTiering():
@@ -61,9 +60,9 @@ func (t Tiering) predatesTiering() bool {
 	return t.Version.Before(3, 6) && !backported
 }
 
-// cleanupPolicy: a tiered topic cannot be compacted, not even beside delete. Kafka 4.1
-// refuses an empty policy too. KIP-1161 says that such a topic keeps its remote data for
-// ever from 4.2 on, but 4.4 still deletes it (RLMExpirationTask).
+// cleanupPolicy rejects compaction on a tiered topic, even in combination with delete. Kafka 4.1 also rejects an empty
+// policy. According to KIP-1161, an empty policy keeps remote data forever from 4.2 on, but 4.4 still deletes it
+// (RLMExpirationTask).
 func (c *check) cleanupPolicy() {
 	policy, ok := c.policy()
 	about := keys{CleanupPolicy, RemoteStorageEnable}
@@ -85,8 +84,8 @@ func (c *check) cleanupPolicy() {
 	}
 }
 
-// newKeys: a key that this version does not know yet. Where tiering is switched off,
-// [check.switchedOff] says what remote.log.delete.on.disable is for.
+// newKeys rejects settings that the cluster's version does not support. If the change disables tiered storage,
+// [checkDisabling] gives a better error for remote.log.delete.on.disable.
 func (c *check) newKeys() {
 	for _, key := range []string{RemoteLogCopyDisable, RemoteLogDeleteOnDisable, RemoteCopyLagMs, RemoteCopyLagBytes} {
 		since := KeySince(key)
@@ -100,18 +99,18 @@ func (c *check) newKeys() {
 	}
 }
 
-// lacks reports whether the cluster is older than a version. With ZooKeeper, 3.9 refuses what came with it
-// (LogConfig.validateNoInvalidRemoteStorageConfigsInZK, Apache Kafka 3.9).
+// lacks reports whether the cluster lacks the features of a version. In ZooKeeper mode, 3.9 rejects the tiered storage
+// settings that it introduced (LogConfig.validateNoInvalidRemoteStorageConfigsInZK, Apache Kafka 3.9).
 func (t Tiering) lacks(since Version) bool {
 	return t.Version.Before(since.Major, since.Minor) || t.ZooKeeper && since == Version{3, 9}
 }
 
-// leastOnMSK is what tiered topics of Amazon MSK have at least: 48 MiB, 10 minutes, 3 days.
-// This and the next rules: MSK Developer Guide, tiered storage and its topic-level configuration.
+// leastOnMSK has the minimums for tiered topics on Amazon MSK. The source of the MSK rules is the MSK Developer Guide,
+// tiered storage and its topic-level configuration.
 var leastOnMSK = map[string]int64{SegmentBytes: 48 << 20, SegmentMs: 10 * minuteMs, RetentionMs: 3 * dayMs}
 
-// amazonMSK: what Amazon MSK asks of tiered topics beyond Kafka. Its pages are not always
-// clear, and the service has the last word, so these are warnings.
+// amazonMSK checks Amazon MSK's additional rules for tiered topics. They are only warnings, because the documentation
+// is ambiguous in places and the service enforces them itself.
 func (c *check) amazonMSK() {
 	if !c.MSK {
 		return
@@ -148,7 +147,7 @@ func (c *check) amazonMSK() {
 	}
 }
 
-// localRetention: not more than the total; equal is allowed, but not on Amazon MSK.
+// localRetention checks that local retention does not exceed the total. On Amazon MSK it must be strictly less.
 func (c *check) localRetention() {
 	for _, d := range dimensions {
 		local, total, ok := c.numbers(d.local, d.total)
@@ -157,12 +156,12 @@ func (c *check) localRetention() {
 			continue
 		}
 		severity, title, is := problem.Error, "Local retention exceeds the total retention", "is "+d.longer+" than"
-		if local == total { // as Kafka allows
+		if local == total { // Kafka itself allows this
 			severity, title, is = problem.Warning, "Local retention must be less than the total retention",
 				"on Amazon MSK must be less than"
 		}
 		both := ""
-		if c.Changed[d.total] && !c.Changed[d.local] { // local retention may be another resource's
+		if c.Changed[d.total] && !c.Changed[d.local] { // another resource may manage the local retention
 			both = fmt.Sprintf("\nIf this plan lowers both, apply %s first, or set both in the topic's config.",
 				d.local)
 		}
@@ -172,8 +171,7 @@ func (c *check) localRetention() {
 	}
 }
 
-// mostLocal is the largest local limit beside a total that is a limit; -2 where no number
-// is small enough.
+// mostLocal returns the largest valid local retention for a finite total, or -2 if no value is small enough.
 func (c *check) mostLocal(total int64) int64 {
 	switch {
 	case !c.MSK:
@@ -184,8 +182,7 @@ func (c *check) mostLocal(total int64) int64 {
 	return total - 1
 }
 
-// copyDisabled: while copying is disabled, local retention is the total: the same number,
-// or -2 (KIP-950, from 3.9 on).
+// copyDisabled requires local retention to be -2 or equal to the total if copying is disabled (KIP-950, Kafka 3.9).
 func (c *check) copyDisabled() {
 	if !c.stopped() {
 		return
@@ -202,7 +199,7 @@ func (c *check) copyDisabled() {
 	}
 }
 
-// copyLag: a segment has to be copied before it may go (KIP-1241, from 4.4 on).
+// copyLag requires segments to be copied before their local retention ends (KIP-1241, Kafka 4.4).
 func (c *check) copyLag() {
 	for _, d := range dimensions {
 		lag, ok := c.number(d.lag)
@@ -214,8 +211,8 @@ func (c *check) copyLag() {
 	}
 }
 
-// localLimit is what limits data on the brokers of a tiered topic; negative where nothing
-// does. A local limit that is refused beside the total counts as what cures it.
+// localLimit returns a tiered topic's effective local retention, which is negative if unlimited. A value that exceeds
+// the total is capped, as the suggested fix would do.
 func (c *check) localLimit(d dimension) (int64, bool) {
 	local, total, ok := c.numbers(d.local, d.total)
 	switch {
@@ -229,10 +226,11 @@ func (c *check) localLimit(d dimension) (int64, bool) {
 	return max(min(local, c.mostLocal(total)), 0), ok
 }
 
-// switchedOff: Kafka switches tiering off only together with the remote data (KIP-950, from
-// 3.9 on). Before, it takes the change and leaves the data behind, which is refused by our
-// choice; Amazon MSK has a key of its own for it in all its versions. Consent is for one
-// change: a flag that the topic has from before is none.
+// switchedOff requires consent to disable tiered storage, which deletes the remote data (KIP-950, Kafka 3.9). A flag
+// left on the topic by an earlier change is not consent.
+//
+// Older versions accept the change but orphan the remote data, so the provider rejects it there. Amazon MSK supports
+// disabling in all its versions, through its own setting.
 func (c *check) switchedOff() {
 	if !c.wasTiered() || !c.untiered() {
 		return
@@ -267,8 +265,8 @@ func (c *check) switchedOff() {
 	}
 }
 
-// onlyRemote is the data that is lost with the remote tier, by the settings before the
-// change. Where copying had stopped they do not tell.
+// onlyRemote describes the data that is only in the remote tier, based on the current settings. If copying is already
+// disabled, they give no boundary.
 func (c *check) onlyRemote() string {
 	var lost []string
 	was := check{Tiering: c.Tiering, TieredChange: TieredChange{After: c.Before}}

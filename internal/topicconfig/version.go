@@ -9,13 +9,11 @@ import (
 	"strings"
 )
 
-// Version is a release of Apache Kafka as far as rules depend on it. The zero
-// Version is one that is not known: it is neither before nor after any other.
+// Version is a minor release of Apache Kafka. The zero Version is unknown, and is neither before nor after any other.
 type Version struct{ Major, Minor int }
 
-// ParseVersion reads "4.1", "v3.9.1" or "3.9.x": a major and a minor number, a leading
-// v or not, and anything after a second dot. Empty text is the Version that is
-// not known. The error quotes text that is no version.
+// ParseVersion parses versions such as "4.1", "v3.9.1" and "3.9.x", ignoring everything after the minor number. An
+// empty string yields the unknown Version.
 func ParseVersion(text string) (Version, error) {
 	trimmed := strings.TrimSpace(text)
 	if trimmed == "" {
@@ -33,27 +31,25 @@ func ParseVersion(text string) (Version, error) {
 	return Version{major, minor}, nil
 }
 
-// notAVersion words a text that is no version.
 func notAVersion(text string) error {
 	return fmt.Errorf("%q is not a valid Kafka version: use a major and a minor number, such as 4.1", text)
 }
 
-// Known says that the version is known.
+// Known reports whether the version is known.
 func (v Version) Known() bool {
 	return v != Version{}
 }
 
-// AtLeast says that the version is known and not older than another.
+// AtLeast reports whether the version is known and is major.minor or later.
 func (v Version) AtLeast(major, minor int) bool {
 	return v.Known() && !v.older(major, minor)
 }
 
-// Before says that the version is known and older than another.
+// Before reports whether the version is known and is older than major.minor.
 func (v Version) Before(major, minor int) bool {
 	return v.Known() && v.older(major, minor)
 }
 
-// older compares the numbers.
 func (v Version) older(major, minor int) bool {
 	return v.Major < major || v.Major == major && v.Minor < minor
 }

@@ -10,19 +10,18 @@ import (
 	"strings"
 )
 
-// unit is one IEC step: its name and the power of two that it stands for.
+// unit is an IEC unit of 2^shift bytes.
 type unit struct {
 	name  string
 	shift uint
 }
 
-// unitsDown lists the IEC units from the largest that fits 63 bits to the smallest.
+// unitsDown lists the IEC units that fit in an int64, largest first.
 var unitsDown = []unit{
 	{"EiB", 60}, {"PiB", 50}, {"TiB", 40}, {"GiB", 30}, {"MiB", 20}, {"KiB", 10},
 }
 
-// maxDecimals bounds the decimals that [FormatBytes] prints: beyond three a
-// smaller unit reads better.
+// maxDecimals limits the decimals of [FormatBytes]. With more, a smaller unit is easier to read.
 const maxDecimals = 3
 
 var (
@@ -30,14 +29,11 @@ var (
 	ten      = big.NewInt(10)
 )
 
-// ParseBytes reads a number of bytes: plain ("1048576", "1048576 B") or with an
-// IEC unit ("10GiB", "1.5 TiB"). The text must stand for a whole number of bytes
-// from 0 to 2^63-1. Units are KiB, MiB, GiB, TiB, PiB and EiB, in any case, and as
-// Kubernetes writes them: Ki, Mi, Gi.
+// ParseBytes parses a plain number of bytes ("1048576", "1048576 B") or a number with an IEC unit ("10GiB", "1.5 TiB").
+// The result must be a whole number from 0 to 2^63-1. Units from KiB to EiB are case-insensitive, and the Kubernetes
+// forms (Ki, Mi, Gi) are accepted too.
 //
-// It refuses K, M, G and the like without "iB", and KB, MB, GB, because programs
-// disagree on whether they are powers of 1000 or of 1024; the error says which
-// unit to write instead.
+// Units such as G and GB are rejected, because programs disagree on whether they are powers of 1000 or of 1024.
 func ParseBytes(text string) (int64, error) {
 	trimmed := strings.TrimSpace(text)
 	if trimmed == "" {
@@ -59,7 +55,7 @@ func ParseBytes(text string) (int64, error) {
 	return scale(text, number, shift)
 }
 
-// scale multiplies a decimal text by 2^shift without ever leaving the integers.
+// scale multiplies a decimal number by 2^shift, using only integer arithmetic.
 func scale(text, number string, shift uint) (int64, error) {
 	whole, fraction, pointed := strings.Cut(number, ".")
 	if whole == "" || (pointed && fraction == "") || strings.Contains(fraction, ".") {
@@ -104,10 +100,8 @@ func parseUnit(suffix string) (uint, error) {
 	return 0, fmt.Errorf("unknown unit %q: use B, KiB, MiB, GiB, TiB, PiB or EiB", suffix)
 }
 
-// FormatBytes prints n exactly, in the largest IEC unit that needs no more than
-// three decimals, else in bytes: 1610612736 is "1.5 GiB", 1073741825 is
-// "1073741825 B". [ParseBytes] reads every such text back to n. A negative n
-// (free space may be negative) keeps its sign.
+// FormatBytes formats n exactly, in the largest unit that needs at most three decimals: 1610612736 is "1.5 GiB", and
+// 1073741825 is "1073741825 B". [ParseBytes] is its inverse, except for negative values, which keep their sign.
 func FormatBytes(n int64) string {
 	magnitude := new(big.Int).Abs(big.NewInt(n))
 	sign := ""
@@ -141,15 +135,13 @@ func trimDecimals(value *big.Int, decimals int) string {
 	return whole + "." + fraction
 }
 
-// Readable prints n for people: one decimal of the largest fitting IEC unit, cut
-// and not rounded. It loses bytes, so the exact number belongs beside it.
+// Readable formats n in the largest IEC unit that fits, truncated to one decimal. The result is not exact.
 func Readable(n *big.Int) string {
 	return ReadableAs(n, n)
 }
 
-// ReadableAs prints n in the unit that [Readable] would take for another number,
-// so that the lines of a table can be subtracted by eye: a sum of terabytes beside
-// a difference of gigabytes is told in gigabytes.
+// ReadableAs formats n in the unit that [Readable] would choose for other, so that the rows of a table are easy to
+// compare.
 func ReadableAs(n, other *big.Int) string {
 	for _, u := range unitsDown {
 		one := new(big.Int).Lsh(big.NewInt(1), u.shift)
@@ -167,7 +159,7 @@ func ReadableAs(n, other *big.Int) string {
 	return Grouped(n) + " B"
 }
 
-// Grouped prints n with a comma between each group of three digits.
+// Grouped formats n with commas as thousands separators.
 func Grouped(n *big.Int) string {
 	digits := new(big.Int).Abs(n).String()
 	var out strings.Builder

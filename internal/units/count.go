@@ -5,7 +5,7 @@ package units
 
 import "fmt"
 
-// Count is a number of things in words: "1 topic", "2 topics".
+// Count formats a number with a singular or plural noun: "1 topic", "2 topics".
 func Count(n int64, thing string) string {
 	if n == 1 {
 		return "1 " + thing

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// spans are the units of time, the longest first, in milliseconds.
+// spans lists the units of time, longest first.
 var spans = []struct {
 	name string
 	ms   int64
@@ -21,8 +21,7 @@ var spans = []struct {
 	{"ms", 1},
 }
 
-// ReadableMs prints a number of milliseconds for people, exactly: 2629800000 is
-// "30 d 10 h 30 min". A negative number keeps its sign.
+// ReadableMs formats milliseconds exactly: 2629800000 is "30 d 10 h 30 min". A negative value keeps its sign.
 func ReadableMs(ms int64) string {
 	if ms == 0 {
 		return "0 ms"
@@ -30,7 +29,7 @@ func ReadableMs(ms int64) string {
 	var parts []string
 	rest := ms
 	for _, span := range spans {
-		// A quotient of a negative number is negative or zero, so the smallest int64 needs no care.
+		// Dividing before taking the absolute value avoids an overflow for math.MinInt64.
 		if whole := rest / span.ms; whole != 0 {
 			parts = append(parts, strconv.FormatUint(magnitude(whole), 10)+" "+span.name)
 			rest -= whole * span.ms
@@ -43,7 +42,6 @@ func ReadableMs(ms int64) string {
 	return text
 }
 
-// magnitude is n without its sign.
 func magnitude(n int64) uint64 {
 	if n < 0 {
 		return -uint64(n) //nolint:gosec // two's complement: the magnitude of every negative int64 is a uint64
@@ -51,7 +49,7 @@ func magnitude(n int64) uint64 {
 	return uint64(n)
 }
 
-// spanNames are the spellings of the units that [ParseMs] reads.
+// spanNames maps the unit names that [ParseMs] accepts to milliseconds.
 var spanNames = map[string]int64{
 	"d": spans[0].ms, "day": spans[0].ms, "days": spans[0].ms,
 	"h": spans[1].ms, "hour": spans[1].ms, "hours": spans[1].ms,
@@ -61,10 +59,8 @@ var spanNames = map[string]int64{
 	"w":  7 * spans[0].ms, "week": 7 * spans[0].ms, "weeks": 7 * spans[0].ms,
 }
 
-// ParseMs reads a span of time as milliseconds: whole milliseconds without a unit
-// ("604800000"), or whole numbers with units, added up ("7d", "1 d 12 h", "1d12h30min").
-// It reads every text that [ReadableMs] prints of a number that is not negative. The error quotes
-// a text that is none, or that is more than 2^63-1 milliseconds.
+// ParseMs parses plain milliseconds ("604800000") or a sequence of whole numbers with units ("7d", "1 d 12 h",
+// "1d12h30min"). The result must be from 0 to 2^63-1. In that range, ParseMs is the inverse of [ReadableMs].
 func ParseMs(text string) (int64, error) {
 	rest := strings.TrimSpace(text)
 	if rest == "" {
@@ -95,7 +91,6 @@ func ParseMs(text string) (int64, error) {
 	return sum, nil
 }
 
-// notASpan words a text that is no span of time.
 func notASpan(text string) error {
 	return fmt.Errorf("%q is not a valid duration: use plain milliseconds, or whole numbers with the units w, d, h, "+
 		"min, s or ms, such as 7d or 1d 12h", text)

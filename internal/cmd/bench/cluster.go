@@ -64,7 +64,8 @@ func startFake() (cluster, error) {
 	return c, err
 }
 
-// serve runs the fake cluster until standard input ends. Each line there is answered with the requests since the last.
+// serve runs the fake cluster until standard input is closed. For each input line, it prints the request counts since
+// the previous one.
 func serve(delay string) error {
 	by, err := time.ParseDuration(delay)
 	if err != nil {

@@ -46,7 +46,7 @@ var phases = []struct {
 	{"destroy", []string{"destroy", "-auto-approve"}},
 }
 
-// The first argument of the processes that bench starts of itself.
+// Subcommands that bench uses for its child processes.
 const (
 	serveFake   = "serve-fake"
 	runProvider = "run-provider"

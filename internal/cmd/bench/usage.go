@@ -16,14 +16,14 @@ import (
 	"time"
 )
 
-// sample is one command, measured.
+// sample is the measurement of one Terraform command.
 type sample struct {
 	wall, cpu time.Duration
 	memory    int64 // of the largest provider process, in bytes
 	requests  map[string]int
 }
 
-// measureProvider runs a provider for Terraform and appends what it took to a file: a line for each process.
+// measureProvider runs a provider process and appends a line with its CPU time and peak memory to a file.
 func measureProvider(usage, binary string) error {
 	provider := exec.Command(binary)
 	provider.Stdin, provider.Stdout, provider.Stderr = os.Stdin, os.Stdout, os.Stderr
@@ -40,7 +40,7 @@ func measureProvider(usage, binary string) error {
 	return errors.Join(failed, err, file.Close())
 }
 
-// readUsage adds up what the provider's processes have written.
+// readUsage aggregates the lines that [measureProvider] wrote.
 func (s *sample) readUsage(file string) error {
 	usage, err := os.Open(file)
 	if err != nil {
@@ -54,7 +54,7 @@ func (s *sample) readUsage(file string) error {
 		} else if err != nil {
 			return err
 		}
-		if runtime.GOOS != "darwin" { // where getrusage(2) counts bytes and not KiB
+		if runtime.GOOS != "darwin" { // getrusage(2) reports KiB, except on macOS
 			memory *= 1024
 		}
 		s.cpu += time.Duration(cpu)

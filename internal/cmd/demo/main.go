@@ -1,9 +1,8 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Command demo is what `make demo` runs: a plan over the storage limit is refused, corrected and applied. Terraform and
-// the provider are real, the cluster is a fake one, and the configuration is examples/quickstart. Where a step does not
-// come out as told, the demo stops with exit code 1.
+// Command demo shows a plan that exceeds the storage limit, corrects it and applies it. It runs examples/quickstart
+// with real Terraform against a fake cluster, and exits with code 1 if a step has an unexpected result.
 package main
 
 import (
@@ -24,8 +23,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// teams each have 14 topics on the cluster. Of the quickstart's three topics any two fit beside them, and all three do
-// not, in whatever order Terraform plans them.
+// teams is the number of other teams, with 14 topics each. That leaves room for any two of the quickstart's three
+// topics, so the plan fails in any order.
 const teams = 10
 
 func main() {
@@ -38,7 +37,7 @@ func main() {
 	}
 }
 
-// run does it all. root is the folder of this module.
+// run runs the demo. root is the module's root directory.
 func run(ctx context.Context, root string, out io.Writer) error {
 	cluster, err := startCluster()
 	if err != nil {
@@ -91,7 +90,7 @@ func startCluster() (*kafkatest.Fake, error) {
 	return cluster, err
 }
 
-// copyQuickstart copies the configuration and gives its variables their values.
+// copyQuickstart copies the configuration and sets its variables.
 func copyQuickstart(root, dir, bootstrap string) error {
 	if err := os.CopyFS(dir, os.DirFS(filepath.Join(root, "examples", "quickstart"))); err != nil {
 		return err
@@ -111,7 +110,7 @@ var (
 	writtenSize  = regexp.MustCompile(`"retention\.bytes" = .*`)
 )
 
-// correct gives the refused topic the size that the error offers.
+// correct sets the rejected topic's retention.bytes to the value that the error suggests.
 func correct(file, refusal string, out io.Writer) error {
 	topic, offered := refusedTopic.FindStringSubmatch(refusal), offeredSize.FindStringSubmatch(refusal)
 	if topic == nil || offered == nil {
@@ -137,7 +136,7 @@ var (
 	applyLines = regexp.MustCompile(`(?m)^kafkastorage_topic.* Creation complete .*$|^Apply complete!.*$|^\w+ = \d.*$`)
 )
 
-// show runs a command that should succeed, and prints those of its lines that the story is about.
+// show runs a command that must succeed, and prints the matching lines of its output.
 func show(
 	ctx context.Context, w *tftest.Sandbox, out io.Writer, lines *regexp.Regexp, command, plan string,
 ) error {

@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Command figures draws the pictures of the documentation into a folder: see make figures.
+// Command figures writes the documentation's SVG figures to a directory. Run it with make figures.
 package main
 
 import (
@@ -26,7 +26,7 @@ func main() {
 
 const dayMs = 24 * 60 * 60 * 1000
 
-// figures are the pictures by the names of their files. They show the topics of the retention guide.
+// figures returns the figures of the retention guide, by file name.
 func figures() map[string]string {
 	plain := topicconfig.Settings{topicconfig.RetentionMs: "259200000"}
 	tiered := topicconfig.Settings{
@@ -39,13 +39,13 @@ func figures() map[string]string {
 	}
 }
 
-// The measures of a picture, in SVG's units.
+// Layout, in SVG user units.
 const (
 	width, left, right = 800, 100, 775
 	top, rowHeight     = 84, 34
 )
 
-// Each colour can be read on white and on nearly black.
+// The colors are legible on both light and dark backgrounds.
 const head = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" role="img" aria-label="%[3]s">
 <style>
 text { font: 13px sans-serif; fill: #768390 }
@@ -59,14 +59,14 @@ path { fill: none; stroke: #768390; stroke-width: 2 }
 <rect class="closed" x="300" y="32" width="12" height="12"/><text x="318" y="43">rolled segment</text>
 `
 
-// row is what happens to the first segment in one tier, and the setting that limits it.
+// row shows the first segment in one tier, with that tier's retention setting.
 type row struct {
 	tier, setting string
 	limit         retention.Limit
 	from, gone    retention.Step
 }
 
-// draw shows the life of the first segment, with a line at what is set, and a mark where the messages are gone.
+// draw renders the lifecycle of the first segment, with a line at the configured retention and a cross at the deletion.
 func draw(s retention.Scenario, settings topicconfig.Settings) string {
 	var err error
 	if s.Rules, err = retention.ReadRules(settings); err != nil {
@@ -85,7 +85,7 @@ func draw(s retention.Scenario, settings topicconfig.Settings) string {
 	at := func(step retention.Step) int64 { return x(forecast.Segments[0].When[step].Latest) }
 
 	summary := retention.Summary(s)
-	title := summary[:strings.IndexAny(summary, ";.")] // what follows is about more than the picture
+	title := summary[:strings.IndexAny(summary, ";.")] // the figure only illustrates the first clause
 	bottom := top + len(rows)*rowHeight
 	var svg strings.Builder
 	fmt.Fprintf(&svg, head, width, bottom+28, title)
