@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// The provider's loggers have the level that Terraform shows, and are off where it shows nothing: an empty TF_LOG is
-// usual in CI, and a path alone is no wish to log.
+// Logging must be off unless Terraform displays it. An empty TF_LOG is common in CI, and TF_LOG_PATH alone does not
+// enable it.
 func TestSetLogLevel(t *testing.T) {
 	const own, sdk = "TF_LOG_PROVIDER_KAFKASTORAGE", "TF_LOG_SDK"
 	for _, c := range []struct{ all, provider, sdk, wantOwn, wantSDK string }{

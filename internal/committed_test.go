@@ -12,8 +12,8 @@ import (
 	"testing"
 )
 
-// forbidden matches paths of one machine and hosts of package registries, which are for each user's own tools to know.
-// The brackets keep this file from breaking its own rule.
+// forbidden matches machine-specific paths and package registry hosts, which belong in each user's tool configuration.
+// The brackets keep this file from matching itself.
 var forbidden = regexp.MustCompile(`(^|[^\w./-])/(w[o]rk|r[o]ot|h[o]me|U[s]ers)(/|\b[^\w.-]|$)|` +
 	`proxy\.g[o]lang\.org|sum\.g[o]lang\.org|repo1?\.maven\.|registry\.(n[p]mjs|yarnpkg)|pypi\.o[r]g|crates\.i[o]`)
 
@@ -27,7 +27,7 @@ func TestCommittedText(t *testing.T) {
 	for _, name := range names {
 		content, err := os.ReadFile(filepath.Join("..", name))
 		if err != nil || strings.Contains(string(content), "\x00") {
-			continue // deleted and not committed yet, or a picture
+			continue // an uncommitted deletion or a binary file
 		}
 		for i, line := range strings.Split(string(content), "\n") {
 			if found := forbidden.FindString(line); found != "" {

@@ -19,10 +19,10 @@ var order = []string{
 	"kafka", "tfvalue", "functions", "providerconfig", "server", "provider", "kafkatest", "tftest", "cmd",
 }
 
-// pure packages give the same answer every time: no Kafka, no Terraform, no clock, no I/O.
+// pure packages are deterministic: they use no Kafka client, Terraform, clock or I/O.
 var pure = order[:slices.Index(order, "kafka")]
 
-// impure is what they may not import of the standard library, each with all below it.
+// impure lists the standard packages, including their subpackages, that pure packages must not import.
 var impure = []string{
 	"crypto/rand", "database", "io/fs", "io/ioutil", "log", "math/rand", "net", "os", "plugin", "syscall", "time",
 	"unsafe",
@@ -86,7 +86,7 @@ func TestImportsAreRefused(t *testing.T) {
 	}
 }
 
-// refuse returns why a package may not import another, or nothing if it may.
+// refuse returns why an import is forbidden, or "" if it is allowed.
 func refuse(from, imported string, test bool) string {
 	name := nameOf(from)
 	at, to := slices.Index(order, name), slices.Index(order, nameOf(imported))
@@ -106,14 +106,14 @@ func refuse(from, imported string, test bool) string {
 	}
 	first, _, _ := strings.Cut(imported, "/")
 	if strings.Contains(first, ".") && !strings.HasPrefix(imported, module) ||
-		imported != "net/netip" && // which only reads addresses
+		imported != "net/netip" && // netip only parses addresses
 			slices.ContainsFunc(impure, func(p string) bool { return strings.HasPrefix(imported+"/", p+"/") }) {
 		return "it is pure"
 	}
 	return ""
 }
 
-// nameOf is the folder below internal, or "main" for the module's top.
+// nameOf returns the directory below internal, "main" for the module root, or "" for another module.
 func nameOf(path string) string {
 	path, ours := strings.CutPrefix(path, module)
 	parts := strings.Split(path, "/") // "", "internal", "kafka"

@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// What the registry reads of a release, and cannot report before the release is out: the protocol and the names of the
-// files (https://developer.hashicorp.com/terraform/registry/providers/publishing).
+// The Registry only checks the protocol version and file names after a release is published
+// (https://developer.hashicorp.com/terraform/registry/providers/publishing).
 func TestReleaseIsWhatTheRegistryReads(t *testing.T) {
 	t.Parallel()
 

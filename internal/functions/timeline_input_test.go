@@ -21,7 +21,6 @@ func config(key, value string) attr.Value {
 	return types.MapValueMust(types.StringType, inputs{key: types.StringValue(value)})
 }
 
-// What cannot be used, or would have no effect, is refused at the input, with what to write instead.
 func TestReadTimeline_Refuses(t *testing.T) {
 	t.Parallel()
 	text, whole := types.StringValue, types.Int64Value
@@ -52,8 +51,8 @@ func TestReadTimeline_Refuses(t *testing.T) {
 	}
 }
 
-// A partition gets its share of a rate, and at least something. A topic that got nothing yet tells no rate: at 1 byte
-// per second, ApsaraMQ would keep its segments for decades.
+// A partition gets its share of the rate, but at least 1 byte per second. A measured rate of 0 must stay unknown: at 1
+// byte per second, ApsaraMQ would keep segments for decades.
 func TestReadTimeline_Rate(t *testing.T) {
 	t.Parallel()
 	for _, tt := range []struct{ declared, measured, want int64 }{
@@ -70,7 +69,7 @@ func TestReadTimeline_Rate(t *testing.T) {
 	}
 }
 
-// The daily run of ApsaraMQ is at 04:00 in the time zone of the start, in which the answer is given.
+// ApsaraMQ's daily cleanup at 04:00 and the results both use the time zone of start.
 func TestReadTimeline_TimeZone(t *testing.T) {
 	t.Parallel()
 	input, err := ReadTimeline(inputs{

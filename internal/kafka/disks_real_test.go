@@ -24,8 +24,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Every kind of change of a topic that is kept by time. Each topic gets the same traffic, back-dated: 50 records a day
-// for 6 days. So what a change makes of a topic is the topic that had those settings all the time.
+// All topics get the same backdated traffic: 50 records a day for 6 days. The projected size after a change can
+// therefore be compared with the real size of a topic that has always had the new settings.
 func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
 	const perDay, days, left = 50, 6, 500_000
 	real := kafkatest.SharedReal(t, kafkatest.RealOptions{Nodes: 3, Tiered: true})
@@ -128,7 +128,7 @@ func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
 		if got != change.verdict {
 			t.Errorf("%s -> %s: %s, want %s", change.before, change.after, got, change.verdict)
 		}
-		// The rate that 20 records tell is a little too high. Forever has only begun.
+		// A rate measured from 20 records is slightly too high. The topic "forever" is far from its final size.
 		if is := holds(change.after); is > expected*105/100 && got != "warned" ||
 			got == "refused" && change.after != "forever" && is < expected*85/100 {
 			t.Errorf("%s -> %s: expected %d bytes, is %d", change.before, change.after, expected, is)
@@ -136,8 +136,7 @@ func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
 	}
 }
 
-// Rates come from sizes and offsets alone. So does the size at which a topic settles. Every topic keeps
-// 8 days, and gets 200 records a day for 10 days or less.
+// Every topic has 8 days of retention and gets 200 records a day for up to 10 days.
 func TestRealOffsets_TellHowFastTopicsAreWritten(t *testing.T) {
 	const day, week = 24 * time.Hour, 7 * 24 * time.Hour
 	real := kafkatest.SharedReal(t, kafkatest.RealOptions{Nodes: 3, Tiered: true})
@@ -221,8 +220,8 @@ func TestRealOffsets_TellHowFastTopicsAreWritten(t *testing.T) {
 
 const recordBytes = 20_000
 
-// replicasAgree says that the followers of a topic's first partition have deleted what its leader has: each broker does
-// that in its own time.
+// replicasAgree reports whether all replicas of partition 0 have the same size. Each broker enforces retention on its
+// own schedule.
 func replicasAgree(t *testing.T, admin *kadm.Client, topic string) bool {
 	t.Helper()
 	dirs, err := admin.DescribeAllLogDirs(t.Context(), kadm.TopicsSet{topic: {0: {}}})
@@ -233,8 +232,8 @@ func replicasAgree(t *testing.T, admin *kadm.Client, topic string) bool {
 	return err == nil && len(sizes) > 0 && slices.Max(sizes) == slices.Min(sizes)
 }
 
-// writeAged creates a topic with records of these ages. It gets its limits last: a broker that finds all records too
-// old begins a new segment, so that each replica would have other ones.
+// writeAged creates a topic with records of the given ages. It sets the retention last, because a broker rolls a
+// segment when all records have expired, which would give each replica different segments.
 func writeAged(
 	ctx context.Context, real *kafkatest.Real, client *kafkatest.RealClient,
 	topic kafkatest.RealTopic, ages []time.Duration,

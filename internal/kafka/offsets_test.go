@@ -12,7 +12,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// Kafka deletes a record before each answer. None is older than a day, so none may seem to be older than a week.
+// A record is deleted before each response. All records are less than a day old, so all must count as recent.
 func TestOffsets_AgreeWhileKafkaDeletes(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -35,7 +35,6 @@ func TestOffsets_AgreeWhileKafkaDeletes(t *testing.T) {
 	}
 }
 
-// A leader that never answers hides its own topics only.
 func TestOffsets_OfOthersOutlastASilentLeader(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})

@@ -16,7 +16,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// settingsOf reads "retention.ms=5 cleanup.policy=compact".
+// settingsOf parses a string such as "retention.ms=5 cleanup.policy=compact".
 func settingsOf(text string) topicconfig.Settings {
 	read := topicconfig.Settings{}
 	for field := range strings.FieldsSeq(text) {
@@ -26,8 +26,7 @@ func settingsOf(text string) topicconfig.Settings {
 	return read
 }
 
-// A topic of one partition has 1,000 records in 10 GiB, 600 of them older than the new time limit. Each kind of change
-// says what it deletes, and how well that is known.
+// The topic has one partition with 1,000 records in 10 GiB. 600 of them are older than the new retention.
 func TestLoss_EachKindOfChange(t *testing.T) {
 	t.Parallel()
 	const tiers, compact = "remote.storage.enable=true ", "cleanup.policy=compact"
@@ -45,9 +44,9 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 	most := measurement.Offsets{LocalStart: 750, Recent: 600, RemoteEnd: 900, End: 1000}
 	for _, tt := range []struct {
 		name, before, after string
-		bytes               int64 // -1 is not known
+		bytes               int64 // -1 if unknown
 		offsets             []measurement.Offsets
-		want                string // in the warning; "": there is none
+		want                string // part of the warning, or "" for no warning
 	}{
 		{
 			"shorter", "", "retention.ms=86400000", 10 * gib, list(full),
@@ -64,8 +63,8 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		{"shorter, nothing known", "", "retention.ms=86400000", -1, nil, "may store data."},
 		{"shorter and empty", "", "retention.ms=86400000", 0, list(gone), ""},
 		{"longer", "retention.ms=86400000", "retention.ms=86400001", 10 * gib, list(full), ""},
-		{"for ever", "", "retention.ms=-1", 10 * gib, list(full), ""},
-		{"no longer for ever", "retention.ms=-1", "retention.ms=604800000", 10 * gib, list(full), "6.0 GiB"},
+		{"forever", "", "retention.ms=-1", 10 * gib, list(full), ""},
+		{"no longer forever", "retention.ms=-1", "retention.ms=604800000", 10 * gib, list(full), "6.0 GiB"},
 		{
 			"line removed", "retention.ms=-1", "", 10 * gib, list(full),
 			"With retention.ms = 604800000 (7 d, the cluster's default), Kafka deletes up to 6.0 GiB of it. " +
@@ -87,16 +86,16 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		},
 
 		{
-			"compact taken away", compact, "cleanup.policy=delete", 5 << 10, list(young),
+			"compact removed", compact, "cleanup.policy=delete", 5 << 10, list(young),
 			"stores 5.0 KiB. With cleanup.policy = delete, Kafka deletes records older than 7 d. " +
 				`To keep the records, set "cleanup.policy" = "compact".`,
 		},
-		{"compact removed", compact, "", 5, list(young), "cleanup.policy = delete (the cluster's default)"},
-		{"compact taken away, limited", compact, "retention.bytes=1", 5, list(young), "or beyond retention.bytes"},
-		{"compact taken away, kept", compact + " retention.ms=-1", "retention.ms=-1", 5, list(full), ""},
-		{"compact taken away, empty", compact, "", 0, list(gone), ""},
+		{"policy override removed", compact, "", 5, list(young), "cleanup.policy = delete (the cluster's default)"},
+		{"compact removed, limited", compact, "retention.bytes=1", 5, list(young), "or beyond retention.bytes"},
+		{"compact removed, kept", compact + " retention.ms=-1", "retention.ms=-1", 5, list(full), ""},
+		{"compact removed, empty", compact, "", 0, list(gone), ""},
 		{"delete added", compact, "cleanup.policy=compact,delete", 5, list(young), "older than 7 d"},
-		{"delete taken away", "cleanup.policy=compact,delete", compact, 5, list(full), ""},
+		{"delete removed", "cleanup.policy=compact,delete", compact, 5, list(full), ""},
 		{
 			"compact added", "", compact, 10 * gib, list(young),
 			"Kafka keeps only the newest record of each key: it deletes all records without a key.",
@@ -146,13 +145,14 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 	}
 }
 
-// segment is one of a partition's, with the ages of its records, the oldest segment first.
+// segment is a log segment with the ages of its records.
 type segment struct {
 	bytes int64
 	ages  []int64
 }
 
-// survivors are what Kafka keeps of a partition (UnifiedLog.deleteOldSegments, Apache Kafka 4.4). -1 is no limit.
+// survivors returns the segments that Kafka keeps, oldest first (UnifiedLog.deleteOldSegments, Apache Kafka 4.4). A
+// limit of -1 is unlimited.
 func survivors(segments []segment, ms, bytes int64) []segment {
 	total := int64(0)
 	for _, s := range segments {
@@ -167,7 +167,7 @@ func survivors(segments []segment, ms, bytes int64) []segment {
 	return segments
 }
 
-// What Kafka would delete is warned of, and what is within the new limits, or was not kept by the old ones, is silent.
+// There must be a warning if Kafka deletes anything, and none if all records are within the new limits.
 func TestLoss_WarnsOfWhatKafkaDeletes(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {

@@ -15,7 +15,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Each change here breaks one rule, and only that one is reported.
+// Each change violates exactly one rule.
 func TestMessages_OfPlans(t *testing.T) {
 	t.Parallel()
 	tiered := topicconfig.Settings{"remote.storage.enable": "true", "local.retention.bytes": "1073741824"}

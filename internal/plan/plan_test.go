@@ -20,7 +20,7 @@ import (
 
 const gib int64 = 1 << 30
 
-// cluster has three brokers and topics with these settings of their own, each with 3 partitions and 2 replicas.
+// cluster has three brokers, and topics with the given overrides, 3 partitions and 2 replicas.
 func cluster(topics map[string]topicconfig.Settings) *plan.Cluster {
 	c := &plan.Cluster{
 		Platform: reservation.Kafka, Topics: map[string]plan.State{}, BrokerIDs: []int64{1, 2, 3},
@@ -38,7 +38,7 @@ func cluster(topics map[string]topicconfig.Settings) *plan.Cluster {
 	return c
 }
 
-// asked is a topic with nothing unknown.
+// asked returns a configuration without unknown values.
 func asked(name string, partitions, replicas int64, settings topicconfig.Settings) plan.Topic {
 	return plan.Topic{
 		Name:              name,
@@ -49,7 +49,6 @@ func asked(name string, partitions, replicas int64, settings topicconfig.Setting
 	}
 }
 
-// What a configuration leaves out is what the topic has, or what a new one gets, and never a change.
 func TestComplete_LeftOutIsNoChange(t *testing.T) {
 	t.Parallel()
 	c := cluster(map[string]topicconfig.Settings{"t": {}})
@@ -59,15 +58,15 @@ func TestComplete_LeftOutIsNoChange(t *testing.T) {
 	before := asked("t", 3, 0, nil) // replication_factor = -1 stays in the state as it was written
 	after := c.Complete(&before, asked("t", 0, 0, nil))
 	if change := c.Diff(&before, after); !change.Empty() || after.Partitions != 3 || after.ReplicationFactor != 2 {
-		t.Errorf("a topic keeps what it has: %+v", after)
+		t.Errorf("an existing topic must keep its counts: %+v", after)
 	}
 	c.NewTopic.Partitions = 0
 	if got := c.Complete(nil, asked("new", 0, 0, nil)); !got.Unknown["partitions"] {
-		t.Error("a default that nobody could read is not known")
+		t.Error("an unreadable default must be unknown")
 	}
 }
 
-// Tiered storage is never disabled by leaving its settings out, and its loss is agreed to in the same request.
+// Omitting the settings must not disable tiered storage. Disabling it must send the consent flag in the same request.
 func TestDiff_LeavesTiersAloneUnlessAskedToDisable(t *testing.T) {
 	t.Parallel()
 	tiered := topicconfig.Settings{"remote.storage.enable": "true", "local.retention.ms": "5", "flush.ms": "1"}
@@ -78,7 +77,7 @@ func TestDiff_LeavesTiersAloneUnlessAskedToDisable(t *testing.T) {
 		t.Error(diff)
 	}
 	if c.Diff(&before, asked("t", 3, 2, topicconfig.Settings{"flush.ms": "1"})).Empty() {
-		t.Error("nobody is told that tiered storage stays enabled")
+		t.Error("the change is empty, so there is no warning that tiered storage stays enabled")
 	}
 	off := asked("t", 3, 2, topicconfig.Settings{"remote.storage.enable": "false"})
 	off.MayDeleteRemote = true
@@ -102,8 +101,8 @@ func TestDiff_FromTheClustersChoiceOfReplicas(t *testing.T) {
 	}
 }
 
-// In no step of an update does the topic reserve more than the larger of before and after, and min.insync.replicas is
-// never above the number of replicas.
+// No step may reserve more than the larger of the old and new size, or put min.insync.replicas above the replication
+// factor.
 func TestSteps_NeverReserveMoreThanBeforeOrAfter(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -138,7 +137,7 @@ func TestSteps_NeverReserveMoreThanBeforeOrAfter(t *testing.T) {
 			}
 			before.ReplicationFactor = now.ReplicationFactor
 			if got := reserve(now); got > most {
-				t.Fatalf("%d bytes on the way, %d at most before and after", got, most)
+				t.Fatalf("a step reserves %d bytes, want at most %d", got, most)
 			}
 			if least := now.Settings["min.insync.replicas"]; least > fmt.Sprint(now.ReplicationFactor) {
 				t.Fatalf("min.insync.replicas %s with %d replicas", least, now.ReplicationFactor)
@@ -160,8 +159,7 @@ func TestCheck_NewTopicsWhileABrokerRestarts(t *testing.T) {
 	}
 }
 
-// A service's documentation may be out of date, so what it does not list is a warning; and what a topic has from before
-// is none.
+// A service's documentation may be out of date, so violations are warnings. Unchanged settings are not checked.
 func TestCheck_ServicesHaveTheLastWord(t *testing.T) {
 	t.Parallel()
 	const name, factor = "Topic name is too long for this platform", "Replication factor is fixed on this platform"
@@ -203,7 +201,7 @@ func TestCheck_ServicesHaveTheLastWord(t *testing.T) {
 	}
 }
 
-// Amazon MSK switches tiered storage off for ever with one value of its own key; the other one is the default.
+// Only the value Delete shows that tiered storage was permanently disabled. None is the default.
 func TestCheck_OnlyDeleteSwitchesTiersOffForEver(t *testing.T) {
 	t.Parallel()
 	for policy, warns := range map[string]bool{"Delete": true, "None": false} {
@@ -218,7 +216,7 @@ func TestCheck_OnlyDeleteSwitchesTiersOffForEver(t *testing.T) {
 	}
 }
 
-// Kafka 3.7 and later ask for no more replicas than there are, so a default that is too high does no harm there.
+// Kafka 3.7 and later cap min.insync.replicas at the replication factor, so a high default is harmless there.
 func TestCheck_InSyncReplicas(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {

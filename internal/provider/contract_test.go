@@ -17,15 +17,15 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 )
 
-// offer is all that the provider's schemas offer, by path, such as `resource.kafkastorage_topic.partitions`; `*` is
-// each element of a list or a map. The words of a path are its type, what Terraform may do with it, and the defaults
-// and variables that its description names.
+// offer describes the provider's public interface by path, such as `resource.kafkastorage_topic.partitions`. `*` stands
+// for the elements of a list or map. Each path has traits: its type, its schema flags, and the defaults and environment
+// variables in its description.
 type offer map[string][]string
 
-// burdens are the words that a user's configuration may not be ready for. All others may come, and never go.
+// burdens are the traits that break configurations when they are added. All others break them when they are removed.
 var burdens = []string{"required", "sensitive", "write-only"}
 
-// Whatever a release offers, all later ones do. testdata/releases has what each one offered.
+// The schemas must stay compatible with every release in testdata/releases.
 func TestContract_NothingIsTakenAway(t *testing.T) {
 	t.Parallel()
 	now := offered(t)
@@ -69,7 +69,7 @@ func TestContract_AdditionsPass(t *testing.T) {
 	}
 }
 
-// breaks says what of an earlier offer is gone, and what is asked in addition.
+// breaks returns the incompatibilities with an earlier contract.
 func (o offer) breaks(before offer) (broken []string) {
 	for path, words := range before {
 		if _, there := o[path]; !there {
@@ -104,7 +104,7 @@ func (o offer) String() string {
 	return text.String()
 }
 
-// offered reads the schemas that Terraform gets.
+// offered builds the contract from the current schemas.
 func offered(t *testing.T) offer {
 	t.Helper()
 	server, all := schemas(t)
@@ -130,7 +130,7 @@ func offered(t *testing.T) offer {
 		}
 	}
 	for name, function := range all.Functions {
-		var parameters []string // only their order counts for a caller
+		var parameters []string // callers depend on their order, not their names
 		for _, parameter := range function.Parameters {
 			parameters = append(parameters, typeName(parameter.Type))
 		}
@@ -174,7 +174,7 @@ func (o offer) addAttribute(path string, a *tfprotov6.SchemaAttribute) {
 		"sensitive", a.Sensitive, "write-only", a.WriteOnly), named(a.Description)...)
 }
 
-// addType adds a function's result: further attributes of an object are welcome.
+// addType adds a function's result attribute by attribute, so that new attributes are compatible.
 func (o offer) addType(path string, kind tftypes.Type) {
 	switch kind := kind.(type) {
 	case tftypes.Object:
@@ -190,7 +190,7 @@ func (o offer) addType(path string, kind tftypes.Type) {
 	}
 }
 
-// words are the first and those of the rest that are followed by true.
+// words returns kind and, from pairs of a name and a bool, the names that are true.
 func words(kind string, more ...any) []string {
 	all := []string{kind}
 	for i := 0; i < len(more); i += 2 {
@@ -210,7 +210,7 @@ var (
 	valueInText  = regexp.MustCompile("`[^` ]+`|\\b[0-9]+\\b")
 )
 
-// named are the defaults and the variables that a description names. They come last in it.
+// named returns the defaults and environment variables at the end of a description.
 func named(description string) []string {
 	return valueInText.FindAllString(defaultsPart.FindString(description), -1)
 }

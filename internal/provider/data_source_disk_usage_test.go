@@ -38,8 +38,8 @@ output "why" {
 }
 `
 
-// One reading of the cluster serves three data sources. The topic has 100 records, an hour apart, that take up
-// 356,400,000 bytes: 1,000 per second. They stay for 3 days, and in segments that stay open for 7.
+// The topic has 100 records, an hour apart, in 356,400,000 bytes, which is 1,000 bytes per second. Its retention is 3
+// days, and its segments roll after 7.
 func TestUsage_OfTheClusterAndOfATopic(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -69,7 +69,7 @@ func TestUsage_OfTheClusterAndOfATopic(t *testing.T) {
 	}
 }
 
-// Without the right to see disks, what needs nothing else still answers.
+// Only the disk usage data source may fail; the other two work without sizes.
 func TestUsage_WithoutTheRight(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Rights: []kafkatest.Right{

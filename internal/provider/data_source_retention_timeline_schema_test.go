@@ -14,7 +14,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/functions"
 )
 
-// The data source has the inputs that are read, and computes what the function returns.
 func TestRetentionTimeline_SchemaAndReaderAgree(t *testing.T) {
 	t.Parallel()
 	var resp datasource.SchemaResponse

@@ -13,7 +13,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// For a live topic the data source answers as the function does for the same settings.
 func TestRetentionTimeline_DataSourceReadsALiveTopic(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())

@@ -13,13 +13,12 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// dataBlock is the data source of totals with the given body.
+// dataBlock returns a kafkastorage_reserved_storage block.
 func dataBlock(body string) string {
 	return "data \"kafkastorage_reserved_storage\" \"all\" {\n" + body + "\n}\n"
 }
 
-// Every total by hand: live topics of 1673527296 bytes a partition, one unbounded, one
-// compacted, one of a name that is not counted; planned ones over them.
+// With the Event Streams defaults, a partition reserves 1673527296 bytes.
 func TestReservedStorage_TotalsByHand(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -27,7 +26,7 @@ func TestReservedStorage_TotalsByHand(t *testing.T) {
 	fake.CreateTopic(t, "gone", 1, nil)                                                 // 1673527296
 	fake.CreateTopic(t, "compacted", 3, map[string]string{"cleanup.policy": "compact"}) // 3221225472
 	fake.CreateTopic(t, "free", 1, map[string]string{"retention.bytes": "-1"})          // unbounded
-	fake.CreateTopic(t, "__offsets", 5, map[string]string{"cleanup.policy": "compact"}) // 5368709120, apart
+	fake.CreateTopic(t, "__offsets", 5, map[string]string{"cleanup.policy": "compact"}) // not counted
 	w := tftest.WithProvider(t, eventStreams(fake, 10737418240, ""))
 	totals := func(body string, want map[string]string) map[string]any {
 		t.Helper()
@@ -60,7 +59,7 @@ func TestReservedStorage_TotalsByHand(t *testing.T) {
   }
   released_topics = ["gone", "never"]`, map[string]string{
 		"final_bytes":     "9915334656",  // 8241807360 + 1673527296 (kept) + 1673527296 (more) - 1673527296 (gone)
-		"peak_bytes":      "11588861952", // the same with gone still there
+		"peak_bytes":      "11588861952", // final_bytes plus the released topic
 		"available_bytes": "-1925185536", // 9663676416 - 11588861952
 		"limit_exceeded":  "true", "unbounded_topics": `["free","new"]`,
 	})
@@ -73,7 +72,7 @@ func TestReservedStorage_TotalsByHand(t *testing.T) {
 	}
 }
 
-// wiringTopics are two topics of 5020581888 bytes each; one of them fits the instance.
+// wiringTopics are two topics of 5020581888 bytes each. Only one fits within the limit.
 const wiringTopics = `
 locals {
   topics = {
@@ -90,9 +89,8 @@ resource "kafkastorage_topic" "t" {
 }
 `
 
-// How the data source is wired decides whether a plan sees the limit at all: named resources with
-// pending changes and depends_on put it off until apply, and a check makes its errors warnings.
-// The topics' own check is switched off here, which does not touch the data source.
+// References to changing resources and depends_on defer the read until apply, and a check block turns errors into
+// warnings. The resources' own enforcement is off, which must not affect the data source.
 func TestReservedStorageWiring(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -111,7 +109,7 @@ func TestReservedStorageWiring(t *testing.T) {
 		{"the resources themselves", dataBlock(referring), 2, deferred},
 		{"depends_on", dataBlock(taught + "\n  depends_on = [kafkastorage_topic.t]"), 2, deferred},
 		{"inside a check", check, 2, "Warning: " + titleLimit},
-		{"the local that feeds the topics, which we teach", dataBlock(taught), 1, "Error: " + titleLimit},
+		{"shared local value", dataBlock(taught), 1, "Error: " + titleLimit},
 	} {
 		w.Write(c.configuration)
 		if got := w.Run("plan", "-no-color", "-input=false", "-detailed-exitcode"); got.Code != c.code ||
@@ -119,15 +117,15 @@ func TestReservedStorageWiring(t *testing.T) {
 			t.Errorf("%s: exit %d, want %d and %q\n%s", c.wiring, got.Code, c.code, c.says, got.Text)
 		}
 	}
-	// enforce refuses growth only, and the environment is the one switch over it.
+	// The environment overrides enforce, and a plan without growth passes.
 	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "warn"
 	w.ConvergeWithWarnings(dataBlock(taught))
 	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
 	w.Plan(tftest.NoChanges)
 }
 
-// One number everywhere: what the data sources read of a cluster, a bootstrapping team feeds to
-// the resource, with no change; and data sources, resource and functions reserve the same.
+// Importing topics from the data source must cause no diff, and all data sources, resources and functions must report
+// the same reservation.
 func TestTopicsData_FeedsTheResourceAndPlansClean(t *testing.T) {
 	t.Parallel()
 	fake := awkwardCluster(t)
@@ -171,14 +169,13 @@ output "differences" {
 	w.Plan(tftest.Changes).
 		Contains(t, fmt.Sprintf("Plan: %d to import, 0 to add, 0 to change, 0 to destroy.", len(awkwardTopics)))
 	if diff := cmp.Diff(map[string]any{"differences": []any{}}, w.Outputs()); diff != "" {
-		t.Errorf("two numbers for one topic:\n%s", diff)
+		t.Errorf("topics with inconsistent reservations:\n%s", diff)
 	}
 	w.Plan(tftest.NoChanges)
 	untouched(t, fake)
 }
 
-// A topic shows its settings with their source, and no value of a sensitive one. One that this
-// apply has made or changed is shown as it is now: wait_for puts the reading off.
+// Sensitive values must be null. With wait_for, the data source must see the changes of the same apply.
 func TestTopicData_ShowsWhatIsInForce(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
@@ -210,7 +207,6 @@ output "shown" {
 	}
 }
 
-// What waits for a topic finds it.
 func TestData_ShowsWhatTheApplyHasMade(t *testing.T) {
 	t.Parallel()
 	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{}))+`
@@ -231,8 +227,7 @@ output "found" {
 	}
 }
 
-// What is not there, may not be read or cannot be meant is an error that says so, never an
-// empty answer.
+// A missing topic, a missing permission or invalid input must be an error, never an empty result.
 func TestData_ErrorsHangOnTheirBlock(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})

@@ -23,7 +23,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// The computed columns of every table are computed anew from the columns before them.
+// Recomputes the result columns of each table from its input columns.
 func TestDocs_Tables(t *testing.T) {
 	t.Parallel()
 	eventStreams := func(retention, segment, index, policy, partitions string) reservation.Reservation {
@@ -105,13 +105,13 @@ func reserved(platform reservation.Platform, partitions string, settings topicco
 	}))
 }
 
-// summary is what a timeline says about a topic that keeps three days.
+// summary returns the timeline summary for a retention of three days.
 func summary(rate string, apsara *retention.ApsaraMQ, settings topicconfig.Settings) string {
 	rules := known(retention.ReadRules(settings.Over(topicconfig.Settings{topicconfig.RetentionMs: "259200000"})))
 	return retention.Summary(retention.Scenario{Rules: rules, BytesPerSecond: number(rate), ApsaraMQ: apsara})
 }
 
-// The answers in the retention guide are those of its configurations.
+// The output shown in the retention guide must match its examples.
 func TestDocs_RetentionAnswers(t *testing.T) {
 	t.Parallel()
 	page := docs("guides/retention.md")
@@ -126,7 +126,7 @@ func TestDocs_RetentionAnswers(t *testing.T) {
 	}
 }
 
-// The guide lists every error about tiered storage under its title, and no other.
+// The guide must list exactly the titles of the tiered storage errors.
 func TestDocs_ListMessages(t *testing.T) {
 	t.Parallel()
 	messages := readText(root + "internal/testdata/messages/topic-settings-and-tiered-storage.golden")
@@ -142,7 +142,7 @@ func TestDocs_ListMessages(t *testing.T) {
 	}
 }
 
-// The guide to migrating names the environment variables that this provider shares with another one.
+// The provider page must document the environment variables that the migration guide lists as shared.
 func TestDocs_SharedVariables(t *testing.T) {
 	t.Parallel()
 	for _, row := range tableRows(t, docs("guides/migrating.md"), "| `Mongey/kafka` |") {
@@ -158,7 +158,6 @@ func TestDocs_SharedVariables(t *testing.T) {
 	}
 }
 
-// Links from page to page lead somewhere.
 func TestDocs_Links(t *testing.T) {
 	t.Parallel()
 	const images = "https://raw.githubusercontent.com/kafkastorage/terraform-provider-kafkastorage/main/"
@@ -180,7 +179,7 @@ func TestDocs_Links(t *testing.T) {
 // docs reads a file that make generate writes.
 func docs(name string) string { return readText(root + "docs/" + name) }
 
-// tableRows returns the cells of the table whose first line begins like this.
+// tableRows returns the cells of the table whose header starts with the given prefix.
 func tableRows(t *testing.T, page, header string) [][]string {
 	t.Helper()
 	_, table, found := strings.Cut(page, "\n"+header)
@@ -202,12 +201,12 @@ func tableRows(t *testing.T, page, header string) [][]string {
 // grouped prints bytes as the guides do.
 func grouped(n int64) string { return units.Grouped(big.NewInt(n)) }
 
-// parsed reads a size as Kafka takes it.
+// parsed converts a size such as "1 GiB" to a config value.
 func parsed(text string) string { return strconv.FormatInt(known(units.ParseBytes(text)), 10) }
 
 func number(text string) int64 { return known(strconv.ParseInt(text, 10, 64)) }
 
-// known is a value of the documentation that can be read.
+// known returns value, or panics if err is not nil.
 func known[T any](value T, err error) T {
 	if err != nil {
 		panic(err)

@@ -18,7 +18,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// copyExample is a workspace with a whole folder of examples.
+// copyExample returns a workspace with a copy of an example directory.
 func copyExample(t *testing.T, name string) *tftest.Workspace {
 	t.Helper()
 	w := tftest.NewWorkspace(t, "")
@@ -38,7 +38,7 @@ func newFleet(t *testing.T, fake *kafkatest.Fake) fleet {
 		t.Skip("jq is not on PATH")
 	}
 	w := copyExample(t, "fleet")
-	// Modules need an init, which wants an installed provider.
+	// Modules require terraform init, which requires an installed provider.
 	mirror := t.TempDir()
 	version := filepath.Join(mirror, "registry.terraform.io/kafkastorage/kafkastorage/0.0.1")
 	if err := os.MkdirAll(version, 0o700); err != nil {
@@ -90,7 +90,7 @@ func (f fleet) report() tftest.Result {
 	return tftest.Result{Text: readText(filepath.Join(f.Dir, "report.md"))}
 }
 
-// The recipe for many teams works as its README says, and so does each step of its pipeline but the comment.
+// Runs the README's commands and every pipeline step except posting the comment.
 func TestDocs_Fleet(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -112,7 +112,7 @@ func TestDocs_Fleet(t *testing.T) {
 	f.step(tftest.Success, "Plan")
 	f.shell(tftest.Success, "[ ! -e report.md ]") // so the pipeline posts no comment
 
-	// Both teams grant rights to the user payments, and one takes its own back.
+	// Both teams grant permissions to the user payments, and one revokes its own.
 	f.edit("orders", func(orders string) string { return strings.Replace(orders, "  consumers: [payments]\n", "", 1) })
 	f.step(tftest.Success, "Apply").Contains(t, "0 added, 0 changed, 1 destroyed")
 
@@ -157,7 +157,7 @@ func TestDocs_FleetRefusals(t *testing.T) {
 		"Error: teams/orders.yaml is missing, but the workspace orders has topics.")
 }
 
-// A team whose topics are kept by time comes, with the line that the README shows, and leaves again.
+// Onboards a team with time-based retention as the README describes, then removes it.
 func TestDocs_FleetByTime(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t, kafkatest.StartFake(t, tieredFake()))

@@ -10,8 +10,8 @@ import (
 	"testing"
 )
 
-// The Terraform Registry shows the front page at …/latest/docs, without a slash at the end, and leaves links as they
-// are. A relative one would miss "docs", so all are absolute.
+// The Registry serves the index page at …/latest/docs without a trailing slash, and does not rewrite links. A relative
+// link would lose "docs", so all must be absolute.
 func TestDocs_FrontPageLinks(t *testing.T) {
 	t.Parallel()
 	const ours = "https://registry.terraform.io/providers/kafkastorage/kafkastorage/latest/docs/"

@@ -40,7 +40,7 @@ func TestDocs_NamesAreInTheSchemas(t *testing.T) {
 			t.Error(problems)
 			continue
 		}
-		for _, block := range file.Body.(*hclsyntax.Body).Blocks { //nolint:forcetypeassert // the parser's own
+		for _, block := range file.Body.(*hclsyntax.Body).Blocks { //nolint:forcetypeassert // ParseConfig returns it
 			for _, wrong := range schemas.compareBlock(block, text) {
 				t.Errorf("%s: %s", path, wrong)
 			}
@@ -70,10 +70,10 @@ func (o offer) compareBlock(block *hclsyntax.Block, text string) (wrong []string
 	return wrong
 }
 
-// terraformsOwn arguments are in no schema.
+// terraformsOwn are defined by Terraform, not by a schema.
 var terraformsOwn = []string{"alias", "count", "depends_on", "for_each", "lifecycle", "provider"}
 
-// compare says which names in a block or a value the schema at a path does not know, and which it misses.
+// compare returns the unknown and the missing required arguments of a block or value.
 func (o offer) compare(path string, node hclsyntax.Node) (wrong []string) {
 	inner := map[string]hclsyntax.Node{}
 	switch node := node.(type) {
@@ -86,7 +86,7 @@ func (o offer) compare(path string, node hclsyntax.Node) (wrong []string) {
 		}
 	case *hclsyntax.ObjectConsExpr:
 		for _, item := range node.Items {
-			if key, problems := item.KeyExpr.Value(nil); !problems.HasErrors() { // else known to Terraform only
+			if key, problems := item.KeyExpr.Value(nil); !problems.HasErrors() { // skips computed keys
 				inner[key.AsString()] = item.ValueExpr
 			}
 		}
@@ -104,7 +104,7 @@ func (o offer) compare(path string, node hclsyntax.Node) (wrong []string) {
 		}
 		if words := o[at]; !slices.Contains(words, "argument") {
 			if !slices.Contains(terraformsOwn, name) {
-				wrong = append(wrong, at+" is no argument")
+				wrong = append(wrong, at+" is not an argument")
 			}
 		} else if strings.HasPrefix(words[0], "object-") || strings.HasPrefix(words[0], "block-") {
 			wrong = append(wrong, o.compare(at, value)...)

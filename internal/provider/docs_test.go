@@ -29,7 +29,7 @@ const (
 
 func readText(path string) string { return string(known(os.ReadFile(path))) }
 
-// pages are those of the documentation, and the README.
+// pages returns the paths of all documentation pages and the README.
 func pages() []string { return append(glob("docs/*.md", "docs/*/*.md"), readme) }
 
 func glob(patterns ...string) []string {
@@ -49,7 +49,7 @@ func blocksOf(page, language string) []string {
 	return blocks
 }
 
-// writeExample writes a block that may require the provider itself, and gives it the cluster's address.
+// writeExample writes a configuration that points at the fake cluster, adding required_providers if it is missing.
 func writeExample(w *tftest.Workspace, fake *kafkatest.Fake, text string) {
 	servers := `"` + strings.ReplaceAll(fake.Bootstrap(), ",", `","`) + `"`
 	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], w.Env["KAFKASTORAGE_TLS_ENABLED"] = fake.Bootstrap(), "false"
@@ -74,11 +74,11 @@ var (
 	outputWithAnswer = regexp.MustCompile(`(?m)^output "(\w+)" \{\n  value = .* # (.+)\n\}`)
 )
 
-// Each example and each block of a page is applied, and the plan after it is clean. TestDemo runs the quickstart, and
-// TestDocs_Fleet the recipe for many teams.
+// Applies every example and code block, and expects an empty plan afterwards. TestDemo covers the quickstart, and
+// TestDocs_Fleet the fleet example.
 func TestDocs_EveryBlockWorks(t *testing.T) {
 	t.Parallel()
-	blocks := map[string]string{} // where each is
+	blocks := map[string]string{} // source location by content
 	for _, page := range pages() {
 		for i, block := range blocksOf(readText(page), "terraform") {
 			blocks[block] = fmt.Sprintf("%s, block %d", strings.TrimPrefix(page, root), i+1)
@@ -105,8 +105,8 @@ func TestDocs_EveryBlockWorks(t *testing.T) {
 	}
 }
 
-// runExample applies a block on a cluster that has the topics which it is about. Resources that it only refers to come
-// from the other blocks.
+// runExample creates the topics that a block reads, and applies it. Resources that it references but does not declare
+// are taken from the other blocks.
 func runExample(t *testing.T, block string, others []string) {
 	options := tieredFake()
 	if strings.Contains(block, `"event_streams"`) {
@@ -128,7 +128,7 @@ func runExample(t *testing.T, block string, others []string) {
 		fake.CreateTopic(t, foreign[1], 3, nil)
 	}
 	w := tftest.NewWorkspace(t, "")
-	if strings.HasPrefix(block, "import {") { // the topic is there as its resource describes it
+	if strings.HasPrefix(block, "import {") { // first create the object to import
 		writeExample(w, fake, declared)
 		w.Apply(tftest.Success)
 		w.MustRun(
@@ -154,8 +154,8 @@ func runExample(t *testing.T, block string, others []string) {
 	}
 }
 
-// checkListBlocks looks for all arguments on the page of a list block, which is written by hand, because the generator
-// does not know it. Only Terraform 1.14 can run such blocks.
+// checkListBlocks compares a list resource's page with its schema, because the page is not generated. Running list
+// blocks requires Terraform 1.14.
 func checkListBlocks(t *testing.T, text string) {
 	t.Helper()
 	_, schema := schemas(t)
@@ -168,7 +168,7 @@ func checkListBlocks(t *testing.T, text string) {
 	}
 }
 
-// The README shows a refusal, and then the configuration that Terraform refuses in exactly these words.
+// The error shown in the README must be the one that its configuration produces.
 func TestDocs_ReadmeRefusal(t *testing.T) {
 	t.Parallel()
 	page := readText(readme)
@@ -180,7 +180,7 @@ func TestDocs_ReadmeRefusal(t *testing.T) {
 	w.Plan(tftest.Failure).Contains(t, title, strings.TrimSpace(detail))
 }
 
-// The data source's page shows the report of its own example, and where it is in the plan.
+// The report on the data source's page must match the one in the saved plan of its example.
 func TestDocs_StorageReport(t *testing.T) {
 	t.Parallel()
 	page := docs("data-sources/reserved_storage.md")
@@ -206,7 +206,7 @@ func TestDocs_StorageReport(t *testing.T) {
 	}
 }
 
-// The pipeline of the guide writes its password to no file, and a plan that fails is not applied.
+// The guide's pipeline must not write the password to a file or apply a failed plan.
 func TestDocs_Pipeline(t *testing.T) {
 	t.Parallel()
 	const secret, variable = "a-secret", "TF_VAR_kafka_password"
@@ -246,7 +246,7 @@ func TestDocs_Pipeline(t *testing.T) {
 	w.MustRun(tftest.Failure, apply...).Contains(t, "Cannot apply incomplete plan")
 }
 
-// stores says whether a text is in the state or in plan.tfplan, which is an archive.
+// stores reports whether the state or the plan archive contains text.
 func stores(w *tftest.Workspace, text string) bool {
 	content := readText(filepath.Join(w.Dir, "terraform.tfstate"))
 	archive := known(zip.OpenReader(filepath.Join(w.Dir, "plan.tfplan")))
@@ -257,8 +257,8 @@ func stores(w *tftest.Workspace, text string) bool {
 	return strings.Contains(content, text)
 }
 
-// The policy of the guide, run on the JSON of real plans, adds up what they reserve in addition, and finds the topics
-// without a size limit or a known one.
+// Runs the guide's policy on real plan JSON. It must sum the growth, and deny topics whose size is unlimited or
+// unknown.
 func TestDocs_Policy(t *testing.T) {
 	t.Parallel()
 	if os.Getenv("CI") != "true" {
@@ -275,7 +275,7 @@ func TestDocs_Policy(t *testing.T) {
 	for _, test := range []struct{ input, configuration, denied string }{
 		{"%s", sized("a", 60), ""},
 		{
-			`{"plan": %s}`, // HCP Terraform's
+			`{"plan": %s}`, // the input format of HCP Terraform
 			sized("a", 120) + sized("b", 60) + topic("unbounded", 1, `config = { "retention.bytes" = -1 }`) +
 				unknownUntilApply("later", "3") +
 				"resource \"kafkastorage_topic\" \"unknown\" {\n  name = \"unknown\"\n" +
@@ -291,7 +291,7 @@ this plan adds 132460314624 bytes of reserved storage, more than 107374182400
 		w.Plan(tftest.Changes, "-out=saved")
 		_, plan, _ := strings.Cut(w.MustRun(tftest.Success, "show", "-json", "saved").Text, "{")
 		w.WriteFiles(map[string]string{"plan.json": fmt.Sprintf(test.input, "{"+plan)})
-		// In a module of its own, and built slowly, beside the other tests
+		// The version suffix keeps OPA out of go.mod, and -p=1 leaves CPU time for parallel tests.
 		const program = "go run -p=1 github.com/open-policy-agent/opa@v1.22.4 "
 		opa := exec.CommandContext(t.Context(), "sh", "-c", program+command)
 		opa.Dir, opa.Stderr = w.Dir, t.Output()

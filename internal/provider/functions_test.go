@@ -13,7 +13,7 @@ import (
 
 const fn = "provider::kafkastorage::"
 
-// expressions are outputs of the given expressions.
+// expressions returns an output block for each function call.
 func expressions(of map[string]string) string {
 	var configuration strings.Builder
 	for name, expression := range of {
@@ -22,8 +22,7 @@ func expressions(of map[string]string) string {
 	return configuration.String()
 }
 
-// Topics come as whatever object a local holds: mixed values, nulls and other attributes; what is
-// left out comes from the cluster's defaults or the platform. No cluster is asked.
+// Arguments can have mixed types, nulls and extra attributes. Omitted values use the cluster's or platform's defaults.
 func TestFunctionArgumentsMixedAndNull(t *testing.T) {
 	t.Parallel()
 	expected, outputs := map[string]string{}, map[string]string{
@@ -73,7 +72,6 @@ func TestFunctionArgumentsMixedAndNull(t *testing.T) {
 	}
 }
 
-// An argument that cannot be used is an error that names the attribute or value in it.
 func TestFunctionArguments_ErrorsNameTheAttribute(t *testing.T) {
 	t.Parallel()
 	const one = "reserved_bytes({ partitions = 1, replication_factor = 1, config = { "
@@ -105,8 +103,7 @@ func TestFunctionArguments_ErrorsNameTheAttribute(t *testing.T) {
 	}
 }
 
-// sum() fails on null, so a list with unbounded topics has to be filtered first. Functions serve
-// in a variable's own validation, too.
+// sum() fails on null, so unbounded topics must be filtered out first.
 func TestFunctionNullInSum(t *testing.T) {
 	t.Parallel()
 	w := tftest.WithProvider(t, `

@@ -21,11 +21,10 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// casesVariable is how many random cases a test tries.
+// casesVariable sets the number of cases in randomized tests.
 const casesVariable = "KAFKASTORAGE_CASES"
 
-// TestMain keeps what a developer's machine sets out of the tests, and ends the
-// clusters that tests share.
+// TestMain isolates the tests from the developer's environment and stops the shared clusters.
 func TestMain(m *testing.M) {
 	for _, setting := range os.Environ() {
 		name, _, _ := strings.Cut(setting, "=")
@@ -50,7 +49,7 @@ var factories = map[string]func() (tfprotov6.ProviderServer, error){
 	"kafkastorage": func() (tfprotov6.ProviderServer, error) { return server.New(provider.New("test")()), nil },
 }
 
-// onNewest runs a test on the newest Terraform where .ci/test has one, whatever is on PATH.
+// onNewest selects the newest Terraform instead of the one on PATH, if .ci/test provides it.
 func onNewest(t *testing.T) {
 	t.Helper()
 	if newest := os.Getenv("NEWEST_TERRAFORM"); newest != "" {
@@ -58,11 +57,10 @@ func onNewest(t *testing.T) {
 	}
 }
 
-// cluster is a fake or a real one.
+// cluster is a fake or real Kafka cluster.
 type cluster interface{ Bootstrap() string }
 
-// providerBlock configures the provider for a plaintext cluster; extra is more of
-// the block.
+// providerBlock configures the provider for a plaintext cluster, with extra appended to the block.
 func providerBlock(bootstrap, extra string) string {
 	return fmt.Sprintf(`
 provider "kafkastorage" {
@@ -73,7 +71,7 @@ provider "kafkastorage" {
 `, bootstrap, extra)
 }
 
-// withQuota configures the provider with a platform and a quota; more is more of the quota.
+// withQuota configures a platform and a storage limit, with more appended to storage_quota.
 func withQuota(c cluster, platform string, capacity int64, more string) string {
 	return providerBlock(c.Bootstrap(),
 		fmt.Sprintf("platform = %q\n  storage_quota {\n    capacity_bytes = %d\n    %s\n  }", platform, capacity, more))
@@ -84,44 +82,43 @@ func eventStreams(c cluster, capacity int64, more string) string {
 	return withQuota(c, "event_streams", capacity, more)
 }
 
-// plainKafka configures the provider for a cluster of Kafka's own defaults, without a
-// quota and without advice.
+// plainKafka configures the provider without a storage limit or advice.
 func plainKafka(c cluster) string {
 	return providerBlock(c.Bootstrap(), "advice = false")
 }
 
-// topic is one topic resource; body is more of it.
+// topic returns a topic resource with additional arguments in body.
 func topic(name string, partitions int, body string) string {
 	return topicAt(name, name, partitions, body)
 }
 
-// topicAt is one topic resource whose label differs from its name.
+// topicAt is like [topic], but with a label that differs from the name.
 func topicAt(label, name string, partitions int, body string) string {
 	return fmt.Sprintf("resource \"kafkastorage_topic\" %q {\n  name       = %q\n  partitions = %d\n  %s\n}\n",
 		label, name, partitions, body)
 }
 
-// configured is topic "t" with one partition and these settings, written as HCL.
+// configured returns topic "t" with one partition and the given config entries.
 func configured(settings string) string {
 	return topic("t", 1, "config = { "+settings+" }")
 }
 
-// tiered is one resource of tiered storage; body is more of it.
+// tiered returns a tiered storage resource with additional arguments in body.
 func tiered(topic, body string) string {
 	return fmt.Sprintf("resource \"kafkastorage_topic_tiered_storage\" \"t\" {\n  topic = %s\n  %s\n}\n", topic, body)
 }
 
-// unknownUntilApply is a value that is known only after apply.
+// unknownUntilApply returns a terraform_data resource whose output is unknown until apply.
 func unknownUntilApply(name, value string) string {
 	return fmt.Sprintf("resource \"terraform_data\" %q {\n  input = %s\n}\n", name, value)
 }
 
-// forget is the block that stops managing a resource and leaves what it manages.
+// forget returns a removed block with destroy = false.
 func forget(address string) string {
 	return fmt.Sprintf("removed {\n  from = %s\n  lifecycle {\n    destroy = false\n  }\n}\n", address)
 }
 
-// tieredFake is a cluster of Kafka's defaults that has tiered storage.
+// tieredFake describes a cluster with Kafka's defaults and tiered storage enabled.
 func tieredFake() kafkatest.FakeOptions {
 	return kafkatest.FakeOptions{
 		Config: map[string]string{"log.retention.ms": "604800000", "log.segment.bytes": "1073741824"},
@@ -133,7 +130,7 @@ func tieredFake() kafkatest.FakeOptions {
 	}
 }
 
-// alter changes a topic's settings behind Terraform's back.
+// alter changes a topic's settings outside Terraform.
 func alter(t *testing.T, fake *kafkatest.Fake, topic string, settings map[string]string) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
@@ -143,7 +140,7 @@ func alter(t *testing.T, fake *kafkatest.Fake, topic string, settings map[string
 	}
 }
 
-// sets asserts what a topic itself sets.
+// sets asserts a topic's overrides.
 func sets(t *testing.T, fake *kafkatest.Fake, topic string, want map[string]string) {
 	t.Helper()
 	if diff := cmp.Diff(want, fake.Overrides(topic), cmpopts.EquateEmpty()); diff != "" {
@@ -151,7 +148,7 @@ func sets(t *testing.T, fake *kafkatest.Fake, topic string, want map[string]stri
 	}
 }
 
-// importTopic imports topic "t" to the address that [topic] gives it.
+// importTopic imports the named topic as kafkastorage_topic.t.
 func importTopic(w *tftest.Workspace, name string) {
 	w.T.Helper()
 	w.MustRun(tftest.Success, "import", "-no-color", "-input=false", topicT, name)

@@ -24,8 +24,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// awkwardTopics are topics that a takeover must not stumble over: nothing set, values in odd
-// spellings, what belongs to a reassignment, tiering, and no bound.
+// awkwardTopics are edge cases for an import.
 var awkwardTopics = map[string]map[string]string{
 	"bare": nil,
 	"spelled": {
@@ -42,7 +41,6 @@ var awkwardTopics = map[string]map[string]string{
 	"__consumer_offsets": {"cleanup.policy": "compact", "segment.bytes": "104857600"},
 }
 
-// awkwardCluster is a cluster with those topics.
 func awkwardCluster(t *testing.T) *kafkatest.Fake {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -52,7 +50,7 @@ func awkwardCluster(t *testing.T) *kafkatest.Fake {
 	return fake
 }
 
-// untouched asserts that the topics are as they were.
+// untouched asserts that the overrides of the edge-case topics are unchanged.
 func untouched(t *testing.T, fake *kafkatest.Fake) {
 	t.Helper()
 	for name, settings := range awkwardTopics {
@@ -60,8 +58,6 @@ func untouched(t *testing.T, fake *kafkatest.Fake) {
 	}
 }
 
-// An import takes a topic over as it is. The configuration that Terraform writes for topics to
-// import is valid and plans no change, whatever they set, to the last digit.
 func TestImport_GeneratedConfigurationPlansClean(t *testing.T) {
 	t.Parallel()
 	fake := awkwardCluster(t)
@@ -88,8 +84,7 @@ func TestImport_GeneratedConfigurationPlansClean(t *testing.T) {
 	untouched(t, fake)
 }
 
-// A name that does not exist is named. An empty map and no map at all are different: config = {}
-// after an import is a change of form, which plans once and sends nothing.
+// An empty map differs from null, so config = {} causes one diff after an import. Applying it must send nothing.
 func TestTopicEmptyConfigAfterImport(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -104,14 +99,14 @@ func TestTopicEmptyConfigAfterImport(t *testing.T) {
 	w.Apply(tftest.Success)
 	for kind := range fake.Requests() {
 		if strings.Contains(kind, "Alter") || strings.Contains(kind, "CreatePartitions") {
-			t.Errorf("%s was sent for a change of form", kind)
+			t.Errorf("%s was sent although no setting changed", kind)
 		}
 	}
 	w.Plan(tftest.NoChanges)
 }
 
-// An import block may name a topic by its identity, where Terraform is new enough. Up to 1.11 it
-// fails every answer that lacks the identity, so that all other tests look for it there.
+// Import by identity requires Terraform 1.12. On 1.11 and earlier, any response without an identity fails, so the other
+// tests cover that it is always set.
 func TestTopicImport_ByIdentityBlock(t *testing.T) {
 	onNewest(t)
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -135,8 +130,8 @@ func TestTopicImport_ByIdentityBlock(t *testing.T) {
 	})
 }
 
-// The identity names the cluster, so an import from another one fails. One without it, of a state that an older
-// Terraform wrote, or with that of a cluster before it was rebuilt, is corrected by the next read.
+// An import from a different cluster must fail. A refresh must correct a cluster ID that is missing (from an older
+// Terraform) or outdated (after a rebuild).
 func TestTopicIdentity_NamesTheCluster(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, nil)

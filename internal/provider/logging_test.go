@@ -12,8 +12,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-log/tflogtest"
 )
 
-// A line belongs to the call whose context it has, and one without a context to no call, not to the one that made the
-// logger.
+// An entry gets the fields of its own context, never those of the call that created the logger.
 func TestLogger_TellsCallsApart(t *testing.T) {
 	t.Setenv(LogLevelVariable, "DEBUG")
 	var text bytes.Buffer

@@ -31,14 +31,14 @@ type lossCase struct {
 	before, after string // bodies of its resource
 	tiered        bool
 	ages          []time.Duration
-	ordered       bool // the oldest first, as it mostly is
+	ordered       bool // whether the records are in timestamp order
 }
 
-// lossRecord is such that ten fit into a segment of 1 MiB, which is the smallest.
+// lossRecord is a record size at which ten records fit in the minimum segment of 1 MiB.
 const lossRecord = 100_000
 
-// randomLoss has up to 30 records, ordered or shuffled, from the last 30 days or from before a pause, or from clocks
-// that are ahead.
+// randomLoss draws a topic with up to 30 records that span 30 days. They can be out of order, end before a pause, or
+// include a future timestamp.
 func randomLoss(r *rand.Rand, i int) lossCase {
 	pick := func(lines ...string) string { return lines[r.IntN(len(lines))] }
 	limits := func() string {
@@ -74,8 +74,8 @@ func randomLoss(r *rand.Rand, i int) lossCase {
 	return c
 }
 
-// checked waits until the broker has looked for old segments of all topics. It deletes the same topic's records in each
-// round, so that after the third one a whole round has passed.
+// checked waits until a retention check has covered all topics. Three successive deletions in a sentinel topic imply
+// one complete check between them.
 func (c realCluster) checked(rounds *int64) {
 	c.t.Helper()
 	for range 3 {
@@ -168,7 +168,7 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 	count := map[string]int{}
 	for _, one := range topics {
 		said, start := warned[one.name], had[one.name].Earliest
-		most := 0.0 // not known: a compacted topic
+		most := 0.0 // stays 0 for a compacted topic, whose warning has no amount
 		if amount := upTo.FindStringSubmatch(said); amount != nil {
 			n, _ := strconv.ParseFloat(amount[1], 64)
 			unit, err := units.ParseBytes("1 " + amount[2])
@@ -182,7 +182,7 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 		lost := float64(now.Earliest-start) * lossRecord
 		consented := rejected[one.name] != "" || strings.Contains(one.after, `"remote.storage.enable" = false`)
 		count[fmt.Sprintf("consented %v, warned %v, lost %v", consented, said != "", lost > 0)]++
-		// Out of order, records that one limit deletes may have kept others from the next limit.
+		// With unordered timestamps, segments that one limit deletes may have blocked deletion by the other limit.
 		if lost > 0 && (said == "" || !consented) || most > 0 && lost > most && one.ordered {
 			t.Errorf("%s lost %.0f bytes: %q\n%s\n%s\n%v", one.name, lost, said, one.before, one.after, one.ages)
 		}

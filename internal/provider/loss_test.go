@@ -12,8 +12,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// The cluster is asked what a topic holds only where a limit gets tighter, and after all that may refuse the change. An
-// adopted topic is like any other.
+// Offsets are only read if retention is lowered and the change has passed all other checks.
 func TestLoss_AsksOnlyWhatItNeeds(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -53,7 +52,7 @@ func TestLoss_AsksOnlyWhatItNeeds(t *testing.T) {
 			t.Errorf("%s: asks for offsets %d times, want %d", tt.configuration, n, tt.offsets)
 		}
 	}
-	// The disks tell nothing of this one, and its remote tier is empty too.
+	// This topic has no reported size, and its remote tier is empty.
 	fake.CreateTopic(t, "empty", 1, map[string]string{"remote.storage.enable": "true"})
 	w.MustRun(tftest.Success, "state", "rm", topicT)
 	w.Write(topicAt("t", "empty", 1, ""))

@@ -65,7 +65,7 @@ func TestMessages_OfTheCluster(t *testing.T) {
 		all = append(all, s.reporter.rejection(err, "change", "orders", sent))
 	}
 
-	kafkatest.Messages(t, "The cluster and its answers", all)
+	kafkatest.Messages(t, "Cluster responses", all)
 }
 
 func testSession(t *testing.T, settings providerconfig.Settings) *session {

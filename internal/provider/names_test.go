@@ -20,7 +20,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// addresses are a configuration: the topic at each address of one kind of resource.
+// addresses is a configuration: the topic name at each resource address.
 type addresses struct {
 	blocks, keys, modules map[string]string
 	list                  []string
@@ -35,14 +35,14 @@ func (a addresses) topics() []string {
 		slices.Collect(maps.Values(a.modules)), a.list)
 }
 
-// readdressing is one change of addresses.
+// readdressing is one refactoring of the configuration.
 type readdressing struct {
 	what     string
-	more     string   // of the configuration
-	options  []string // of terraform apply
-	taint    string   // an address
-	replaced string   // a topic that is meant to go and come back
-	legal    bool     // it must not be refused
+	more     string   // additional blocks
+	options  []string // for terraform apply
+	taint    string   // the address to taint first
+	replaced string   // a topic that is intentionally replaced
+	legal    bool     // the apply must succeed
 }
 
 // change makes a random change.
@@ -98,7 +98,7 @@ func (a *addresses) change(random *rand.Rand, kind string, step int) readdressin
 	return readdressing{what: "another topic", legal: true}
 }
 
-// write writes the configuration. more is more of it; a blank one has blocks created before they are destroyed.
+// write writes the configuration, with more appended. A single space instead enables create_before_destroy.
 func (a addresses) write(w *tftest.Workspace, kind, more string) {
 	w.T.Helper()
 	argument, body := "name", ""
@@ -136,8 +136,8 @@ func (a addresses) write(w *tftest.Workspace, kind, more string) {
 	}
 }
 
-// Whatever changes its address: the run is refused and nothing has changed, or every topic that is wanted is there with
-// its records, unless it was to be replaced. KAFKASTORAGE_CASES is how many random changes are tried.
+// After any refactoring, either the apply fails and changes nothing, or every configured topic keeps its records unless
+// it was replaced on purpose. KAFKASTORAGE_CASES sets the number of random changes.
 func TestNames_ReaddressingLosesNothing(t *testing.T) {
 	t.Parallel()
 	cases, err := strconv.Atoi(os.Getenv(casesVariable))
@@ -153,8 +153,8 @@ func TestNames_ReaddressingLosesNothing(t *testing.T) {
 	}
 }
 
-// readdress makes some changes, each to what the last one has left. Even seeds are about topics, odd ones about their
-// tiered storage.
+// readdress applies a sequence of random refactorings. Even seeds use topic resources, and odd seeds tiered storage
+// resources.
 func readdress(t *testing.T, seed uint64, steps int) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -171,7 +171,7 @@ func readdress(t *testing.T, seed uint64, steps int) {
 			fake.CreateTopic(t, fmt.Sprintf("new%d", step), 1, nil)
 		}
 	}
-	// records changes when a topic loses its records, or its remote ones.
+	// records returns a fingerprint that changes if a topic loses local or remote data.
 	records := func(topic string) string {
 		info := fake.Cluster.TopicInfo(topic)
 		if info == nil {
@@ -209,7 +209,7 @@ func readdress(t *testing.T, seed uint64, steps int) {
 		refused := got.Code != 0
 		t.Logf("%s: %s, adopt %v, parallelism %s: refused %v", kind, change.what, adopt, parallelism, refused)
 		if refused && change.legal {
-			t.Errorf("refused although legal:\n%s", got.Text)
+			t.Errorf("a valid change was rejected:\n%s", got.Text)
 		}
 		for topic, had := range before {
 			asked := topic == change.replaced || !slices.Contains(next.topics(), topic)
@@ -235,7 +235,7 @@ func readdress(t *testing.T, seed uint64, steps int) {
 	w.Plan(tftest.NoChanges)
 }
 
-// Also where the topic has been changed before, which leaves private data in the state.
+// An update leaves a marker in the private state, which must not be mistaken for a replacement.
 func TestNames_ARenamedBlockIsRefusedAfterAnUpdate(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -267,7 +267,7 @@ func TestNames_APlanOfAStackRefusesATopicThatExists(t *testing.T) {
 	}
 }
 
-// create_before_destroy spreads to what a resource refers to, so the topic's own block does not show it.
+// create_before_destroy propagates to a resource's dependencies, so the topic's own block may not have it.
 func TestNames_ASpreadCreateBeforeDestroyIsNamed(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})

@@ -16,11 +16,10 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// The ACLs of the guide are enough for everything that it grants them for, and each one is needed: without it, the plan
-// prints the command that grants it.
+// Without any one of the guide's ACLs, the plan must print the command that grants it.
 func TestRealPermissions_OfTheGuide(t *testing.T) {
 	c := freshSecure(t)
-	c.create(kafkatest.RealTopic{Name: "orders", Partitions: 1}) // of another team
+	c.create(kafkatest.RealTopic{Name: "orders", Partitions: 1}) // belongs to another team
 	guide := known(kafkatest.ParseGrants(docs("guides/permissions.md")))
 	team, features := guide["payments"][:2], guide["payments"][2:]
 	const (
@@ -51,7 +50,7 @@ func TestRealPermissions_OfTheGuide(t *testing.T) {
 			grants := slices.Concat(test.has, test.needed)
 			for _, grant := range test.needed {
 				for _, operation := range grant.Operations {
-					// Some include another one, which is not what this is about
+					// Keep the implied operation, so that only one permission is missing.
 					included := map[string][]string{"Alter": {"Describe"}, "AlterConfigs": {"DescribeConfigs"}}
 					left := kafkatest.Without(grants, grant, operation, included[operation]...)
 					c.SetGrants(t, kafkatest.UserWriter, left...)
@@ -76,7 +75,7 @@ func TestRealPermissions_OfTheGuide(t *testing.T) {
 	}
 }
 
-// paymentTopics has a topic that comes and goes with its name, and one that changes in every way.
+// paymentTopics returns one topic that is replaced when name changes, and one that is updated in every possible way.
 func paymentTopics(name string, partitions, replicas int) string {
 	const limit = "\"retention.bytes\" = 1073741824"
 	changing := fmt.Sprintf("replication_factor = %d\n  config = {\n%s\n\"max.message.bytes\" = %d\n}",

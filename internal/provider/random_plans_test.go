@@ -17,10 +17,10 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// asking is one topic of a random plan, in plain numbers.
+// asking has a topic's partitions, replication factor, retention.ms and retention.bytes.
 type asking struct{ partitions, replicas, ms, bytes int64 }
 
-// randomPlan is a cluster and what a plan asks for. The windows make every average a whole number of 12,000ths.
+// randomPlan has existing and planned topics. All retention times divide 12,000, so averages need no rounding.
 type randomPlan struct {
 	live, asked map[string]asking
 	stored      map[string]int64 // of one replica
@@ -41,7 +41,7 @@ func randomAsking(random *rand.Rand, replicas int64) asking {
 	return asking{1 + random.Int64N(4), replicas, pick(100, 200, 400, 1000, -1), pick(-1, -1, 20_000_000, 200_000_000)}
 }
 
-// ask draws another plan for the same topics.
+// ask draws a new plan for the same existing topics.
 func (p *randomPlan) ask(random *rand.Rand) {
 	p.asked, p.used = map[string]asking{}, diskBytes*7/10+random.Int64N(diskBytes*28/100)
 	for range 1 + random.IntN(6) {
@@ -56,10 +56,9 @@ func (p *randomPlan) ask(random *rand.Rand) {
 	}
 }
 
-// up divides and rounds up.
 func up(a, b int64) int64 { return (a + b - 1) / b }
 
-// most is what a limit by size lets a topic have.
+// most returns the maximum size that size-based retention allows.
 func (a asking) most() int64 {
 	if a.bytes < 0 {
 		return endless
@@ -67,7 +66,7 @@ func (a asking) most() int64 {
 	return a.partitions * a.replicas * (a.bytes + segmentBytes)
 }
 
-// measured judges a plan by the table of expected growth, with nothing of the product.
+// measured is an independent oracle for measured accounting.
 func (p *randomPlan) measured() (refused bool) {
 	capacity := 3 * diskBytes
 	room := max(3*(diskBytes*limitPercent/100-p.used), min(capacity/100, 3*(diskBytes*95/100-p.used)))
@@ -83,7 +82,7 @@ func (p *randomPlan) measured() (refused bool) {
 		before, isLive := p.live[name]
 		size := p.stored[name] * before.replicas
 		held := before.bytes >= 0 && size >= before.partitions*before.replicas*before.bytes
-		will := size // no rate is known, so nothing that is only kept for longer is refused
+		will := size // without a known rate, a longer retention adds nothing
 		switch {
 		case !isLive:
 			window := after.ms
@@ -103,7 +102,7 @@ func (p *randomPlan) measured() (refused bool) {
 	return sum > 0 && sum > room
 }
 
-// reserved judges a plan by the reserved-size rule, for a capacity of one disk.
+// reserved is an independent oracle for reserved accounting, with the capacity of one disk.
 func (p *randomPlan) reserved() (refused bool) {
 	reserves := func(a asking) int64 {
 		return a.most() + a.partitions*a.replicas*2*indexBytes*(a.bytes/segmentBytes+1)
@@ -138,8 +137,7 @@ func (a asking) settings() map[string]string {
 	}
 }
 
-// Terraform plans topics at the same time and in any order. Whether one of them is refused is what the sum says, under
-// both accountings.
+// Terraform plans topics concurrently and in any order. The result must depend only on their sum.
 func TestRandomPlans_AreJudgedByTheirSum(t *testing.T) {
 	const clusters, plans = 10, 30
 	refusals := map[string]int{}
@@ -173,12 +171,12 @@ func TestRandomPlans_AreJudgedByTheirSum(t *testing.T) {
 	}
 	for _, accounting := range []string{"measured", "reserved"} {
 		if n := refusals[accounting]; n < 30 || n > clusters*plans-30 {
-			t.Errorf("%s: %d of %d plans are refused, which shows little", accounting, n, clusters*plans)
+			t.Errorf("%s: %d of %d plans are rejected, so the sample is too one-sided", accounting, n, clusters*plans)
 		}
 	}
 }
 
-// importedStates are the states of live topics.
+// importedStates imports existing topics and returns their states.
 func importedStates(t *testing.T, fake *kafkatest.Fake, names []string) map[string]*tfprotov6.DynamicValue {
 	t.Helper()
 	server, _ := connected(t, fake)
@@ -199,7 +197,7 @@ func importedStates(t *testing.T, fake *kafkatest.Fake, names []string) map[stri
 	return states
 }
 
-// refuses plans topics as Terraform does, all at once, and says whether one of them exceeds the limit.
+// refuses plans topics concurrently, as Terraform does, and reports whether any exceeds the limit.
 func refuses(
 	t *testing.T, fake *kafkatest.Fake, states map[string]*tfprotov6.DynamicValue, asked map[string]asking,
 ) (refused bool) {
@@ -234,7 +232,7 @@ func refuses(
 	return refused
 }
 
-// planRequest is what Terraform sends to plan a topic: what the configuration leaves out is proposed as it was.
+// planRequest builds the request as Terraform would: omitted attributes keep their prior values in the proposed state.
 func planRequest(
 	t *testing.T, schema *tfprotov6.Schema, state *tfprotov6.DynamicValue, name string, topic asking,
 ) *tfprotov6.PlanResourceChangeRequest {

@@ -18,20 +18,19 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// Records of 100 kB come ten to a segment of 1 MiB, so that of 45 four segments are closed and five
-// records stand in the open one. With a local limit of 1 MiB three whole segments leave the broker.
+// Ten records of 100 kB fit in a 1 MiB segment, so 45 records give four rolled segments and an active one. A local
+// retention of 1 MiB deletes three segments from the broker.
 const (
 	filledRecords = 45
 	filledClosed  = 4
-	filledLocal   = 30 // the first offset that the broker still has then
+	filledLocal   = 30 // the resulting local log start offset
 	filledBytes   = 100_000
 
 	smallSegments = `"segment.bytes" = 1048576, "retention.ms" = 3600000, "retention.bytes" = 1073741824`
 	smallLocal    = "local_retention_bytes = 1048576"
 )
 
-// moved waits until the closed segments of topic "t" are in the remote tier and those beyond the
-// local limit have left the broker.
+// moved waits until the rolled segments of topic "t" are in the remote tier and local retention has been applied.
 func (c realCluster) moved() {
 	c.t.Helper()
 	c.AwaitSegments(c.t, "t", 0, filledClosed)
@@ -47,8 +46,7 @@ func (c realCluster) intact() {
 	}
 }
 
-// The whole use of tiers: brokers keep what is young, the tier keeps the rest, readers notice
-// nothing. Settings change hands with the data intact, and what only the tier has goes with consent.
+// All records must stay readable while the settings move between resources, until disabling is explicitly allowed.
 func TestRealTiered_DataStaysUntilSomebodyConsents(t *testing.T) {
 	c := freshReal(t, realTiered)
 	w := tftest.WithProvider(t, plainKafka(c))
@@ -77,8 +75,8 @@ func TestRealTiered_DataStaysUntilSomebodyConsents(t *testing.T) {
 	w.Destroy(tftest.Success)
 }
 
-// Two resources mean two requests, the topic's first, and Kafka judges each alone. Raising both
-// limits works in that order and so in one plan; lowering both cannot, and is refused.
+// Each resource sends its own request, the topic first, and Kafka validates them separately. One plan can therefore
+// raise both limits, but not lower both.
 func TestRealTiered_BothLimitsChangeInOnePlan(t *testing.T) {
 	c := freshReal(t, realTiered)
 	w := tftest.WithProvider(t, plainKafka(c))
@@ -87,15 +85,15 @@ func TestRealTiered_BothLimitsChangeInOnePlan(t *testing.T) {
 			tiered(reference, fmt.Sprintf("local_retention_bytes = %d", local<<20))
 	}
 	w.Converge(limits(20, 5))
-	w.Converge(limits(60, 40)) // 40 is above the total that was
+	w.Converge(limits(60, 40)) // 40 exceeds the previous total
 	w.ExpectError(limits(20, 5), titleLocalLonger)
 	w.Converge(limits(60, 5))
 	w.Write(limits(20, 5))
-	w.Apply(tftest.Success, "-refresh=false") // what the tiered resource has changed since is no change of the topic
+	w.Apply(tftest.Success, "-refresh=false") // the other resource's earlier change is not drift
 	w.Plan(tftest.NoChanges)
 }
 
-// tieredRules are settings of new topics that some releases take and others refuse.
+// tieredRules are configurations at the boundaries of the rules, some of which depend on the Kafka version.
 var tieredRules = []map[string]string{
 	{"segment.bytes": "1048576"},
 	{"segment.bytes": "1048575"},
@@ -116,16 +114,15 @@ var tieredRules = []map[string]string{
 	{"remote.storage.enable": "true", "remote.copy.lag.ms": "604800001"},
 }
 
-// refusedTopic finds the topics that errors of a plan hang on.
+// refusedTopic extracts the resource label from each error of a plan.
 var refusedTopic = regexp.MustCompile(`Error: [^"]*? with kafkastorage_topic\.(\w+),`)
 
-// What a plan refuses without asking the brokers is what the brokers of that release refuse, and
-// nothing else.
+// Offline validation must reject exactly what the brokers of each version reject.
 func TestRealTiered_RulesAreThoseOfEachRelease(t *testing.T) {
 	for i, release := range kafkatest.RealVersions() {
 		t.Run(release, func(t *testing.T) {
 			options := realTiered
-			if i > 0 { // the first is the shared cluster's
+			if i > 0 { // the shared cluster already runs the first version
 				options.Version = release
 			}
 			c := freshReal(t, options)

@@ -14,15 +14,13 @@ import (
 )
 
 const (
-	// reference is how a tiered resource is written, so that Terraform plans the topic first.
+	// reference makes Terraform plan the topic before its tiered storage.
 	reference = topicT + ".name"
-	// consents agrees to lose what only the remote tier has.
-	consents = "\n  delete_remote_data_on_disable = true"
-	tieredOn = `"remote.storage.enable" = true`
+	consents  = "\n  delete_remote_data_on_disable = true"
+	tieredOn  = `"remote.storage.enable" = true`
 )
 
-// A topic that somebody else owns gets tiers, changes them and gives them up: what nobody wrote
-// is never sent, and what is left out again goes.
+// Only configured settings are sent, and removing an argument removes its override.
 func TestTieredStorage_Lifecycle(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -46,7 +44,7 @@ func TestTieredStorage_Lifecycle(t *testing.T) {
 		"reserved_bytes": "32841400320", "remote_reserved_bytes": "216895848448",
 	})
 
-	// What somebody has put there by hand goes; the copy lag has no attribute, and stays.
+	// Drift is reverted, except for the copy lag, which has no attribute.
 	alter(t, fake, "orders", map[string]string{"local.retention.ms": "-2", "remote.copy.lag.ms": "1000"})
 	w.Plan(tftest.Changes).Contains(t, "local_retention_ms = -2 -> null")
 	w.Apply(tftest.Success)
@@ -58,7 +56,6 @@ func TestTieredStorage_Lifecycle(t *testing.T) {
 	})
 }
 
-// Both ways of writing a topic's tiers are held against the same rules, at plan.
 func TestTieredStorage_RulesHoldForBothWaysAtPlan(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -78,8 +75,8 @@ func TestTieredStorage_RulesHoldForBothWaysAtPlan(t *testing.T) {
 	w.Apply(tftest.Failure).Contains(t, "Error: "+titleNoTopic, "topic = kafkastorage_topic.NAME.name")
 }
 
-// One setting has one owner. The config hands over to the tiered resource in one plan without a
-// request; the way back needs a removed block, because a delete would switch tiering off.
+// Moving settings from config to the tiered storage resource sends no request. Moving them back requires a removed
+// block, because a destroy would disable tiered storage.
 func TestTieredStorage_OwnersHandOver(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -102,9 +99,7 @@ func TestTieredStorage_OwnersHandOver(t *testing.T) {
 	sets(t, fake, "t", held)
 }
 
-// Switching off loses data, so it is refused until somebody agrees to that, however it is
-// written. A delete goes by the consent in the state: by taint and in a destroy there is no
-// plan that could see the configuration.
+// Delete reads the consent from the state, because it gets no configuration for a taint or a destroy.
 func TestTieredStorage_SwitchingOffNeedsConsent(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -137,8 +132,6 @@ func TestTieredStorage_SwitchingOffNeedsConsent(t *testing.T) {
 	}
 }
 
-// A topic that is replaced loses its tiered settings with its data. The tiered resource that
-// refers to it sets them again in the same apply.
 func TestTieredStorage_ComesBackWithAReplacedTopic(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -150,9 +143,8 @@ func TestTieredStorage_ComesBackWithAReplacedTopic(t *testing.T) {
 	w.Plan(tftest.NoChanges)
 }
 
-// A tiered topic is charged for its local tier, whichever resource makes it tiered. Untiered,
-// 100 GiB in segments of 1 GiB are 3 × 110566047744 = 331698143232 bytes; with 4 GiB local
-// they are 3 × 5473566720 = 16420700160.
+// Without tiered storage, 100 GiB in segments of 1 GiB reserves 3 × 110566047744 = 331698143232 bytes. With 4 GiB of
+// local retention, it reserves 3 × 5473566720 = 16420700160, whichever resource sets that.
 func TestTieredStorage_ChargesTheLocalTier(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -161,7 +153,7 @@ func TestTieredStorage_ChargesTheLocalTier(t *testing.T) {
 	apart := func(local string) string {
 		return configured(total) + tiered(reference, "local_retention_bytes = "+local)
 	}
-	w.ExpectError(apart("4294967296"), titleLimit, "needs 308.9 GiB") // the topic comes first, and untiered
+	w.ExpectError(apart("4294967296"), titleLimit, "needs 308.9 GiB") // the topic is first created untiered
 	w.Write(configured(total + `, "local.retention.bytes" = 4294967296, ` + tieredOn))
 	w.Apply(tftest.Success)
 	w.ExpectState(topicT, map[string]string{"reserved_bytes": "16420700160"})
@@ -169,7 +161,7 @@ func TestTieredStorage_ChargesTheLocalTier(t *testing.T) {
 	w.Apply(tftest.Success)
 	w.Plan(tftest.NoChanges)
 
-	// More local is growth, and refused with the value that fits; so is giving the tiers up.
+	// Raising local retention and disabling tiered storage both count as growth.
 	refused := w.ExpectError(apart("8589934592"), titleLimit)
 	offered := regexp.MustCompile(`"local.retention.bytes" = "(\d+)"`).FindAllStringSubmatch(refused.Flat(), -1)
 	w.Write(apart(offered[0][1]))
@@ -177,8 +169,7 @@ func TestTieredStorage_ChargesTheLocalTier(t *testing.T) {
 	w.ExpectError(configured(total)+tiered(reference, "enabled = false"+consents), titleLimit)
 }
 
-// Each platform and each version has rules of its own, at plan: services without tiers, the
-// one-way switch of Amazon MSK, and Kafka before 3.9, which would leave the remote data behind.
+// Event Streams has no tiered storage settings, Amazon MSK cannot re-enable it, and Kafka before 3.9 cannot disable it.
 func TestTieredStorage_RulesOfPlatformsAndVersions(t *testing.T) {
 	t.Parallel()
 	start := func(platform, version string) (*kafkatest.Fake, *tftest.Workspace) {

@@ -12,8 +12,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// Values that mean the same are no change, however they are written; the state keeps what the
-// user wrote, and only the real difference is sent.
+// Equivalent values cause no diff and are not sent, even together with a real change.
 func TestTopicConfigEqualByMeaning(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -31,7 +30,6 @@ func TestTopicConfigEqualByMeaning(t *testing.T) {
 	})
 }
 
-// Read merges key by key: a drifted value shows alone, the others keep their spelling.
 func TestTopicReadKeepsSpelling(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -51,7 +49,6 @@ func TestTopicReadKeepsSpelling(t *testing.T) {
 	})
 }
 
-// A value, a name and a key that Kafka does not know are errors without a cluster.
 func TestTopic_WhatKafkaDoesNotKnowIsRefusedOffline(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -75,12 +72,12 @@ func TestTopic_WhatKafkaDoesNotKnowIsRefusedOffline(t *testing.T) {
 		t.Errorf("want %d settings and %d names refused:\n%s", len(settings), len(names), got.Text)
 	}
 	if requests := fake.Requests(); len(requests) != 0 {
-		t.Errorf("the cluster was asked: %v", requests)
+		t.Errorf("unexpected requests: %v", requests)
 	}
 }
 
-// declaring starts a fake cluster that lists every setting of Kafka, as real ones do, and
-// these beside them; its one topic is what it lists them for.
+// declaring starts a fake cluster that lists Kafka's settings and the given ones. It creates one topic, because
+// settings can only be listed for a topic.
 func declaring(t *testing.T, settings map[string]kafkatest.FakeSetting) *kafkatest.Fake {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Settings: settings})
@@ -88,9 +85,7 @@ func declaring(t *testing.T, settings map[string]kafkatest.FakeSetting) *kafkate
 	return fake
 }
 
-// A key that neither Kafka nor the cluster has is an error that names what was meant. What the
-// cluster lists wins over every table, and only what a plan
-// would send is judged.
+// The cluster's list of settings takes precedence over the built-in table. Only changed settings are checked.
 func TestTopicKeys_AreHeldAgainstTheClustersOwnList(t *testing.T) {
 	t.Parallel()
 	fake := declaring(t, map[string]kafkatest.FakeSetting{
@@ -110,8 +105,7 @@ func TestTopicKeys_AreHeldAgainstTheClustersOwnList(t *testing.T) {
 	w.Plan(tftest.Changes)
 }
 
-// An entry that the broker shows no value of is never stored as empty text and is no drift. It
-// is sent again only when it changes in HCL.
+// Brokers do not return sensitive values. The state keeps the configured value, which is only resent if it changes.
 func TestTopicSensitive_KeepsWhatWasSentAndNeverDrifts(t *testing.T) {
 	t.Parallel()
 	fake := declaring(t, map[string]kafkatest.FakeSetting{
@@ -119,7 +113,7 @@ func TestTopicSensitive_KeepsWhatWasSentAndNeverDrifts(t *testing.T) {
 	})
 	w := tftest.WithProvider(t, plainKafka(fake))
 	w.Converge(configured(`"vendor.secret" = "s3", "retention.ms" = 1000`))
-	// nobody can see these
+	// The provider cannot detect these changes.
 	alter(t, fake, "t", map[string]string{"vendor.token": "somebody else's", "vendor.secret": "changed by hand"})
 	w.Plan(tftest.NoChanges)
 	w.ExpectState(topicT, map[string]string{"config": `{"retention.ms":"1000","vendor.secret":"s3"}`})
@@ -133,8 +127,7 @@ func TestTopicSensitive_KeepsWhatWasSentAndNeverDrifts(t *testing.T) {
 	sets(t, fake, "t", want)
 }
 
-// unknownTopics are four topics of 5020581888 bytes each. What reserves that is not known at
-// plan: partitions, one setting, the whole map, and of the last one the name.
+// unknownTopics are four topics of 5020581888 bytes each. Each has a different value that is unknown at plan time.
 const unknownTopics = `
 resource "terraform_data" "later" {
   input = 3
@@ -161,8 +154,7 @@ resource "kafkastorage_topic" "name" {
 }
 `
 
-// Unknown inputs give an unknown reservation, no false verdict, and a check in apply before
-// anything is sent for that topic. 4 × 5020581888 bytes are 90 % of 22313697280.
+// The apply must check each topic before it creates it. 4 × 5020581888 bytes is 90 % of 22313697280.
 func TestTopicUnknownInputsAreJudgedInApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -194,7 +186,7 @@ func TestTopicUnknownInputsAreJudgedInApply(t *testing.T) {
 	}
 }
 
-// A value that is spelled in another way than in the state is planned as Terraform plans it again in the apply.
+// A respelled value must be planned identically at plan time and during apply.
 func TestTopicConfig_SpellingBesideAnotherChange(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -207,7 +199,7 @@ func TestTopicConfig_SpellingBesideAnotherChange(t *testing.T) {
 	w.Converge(topic("t", 1, "deletion_protection = false\n  config = { "+other+`, "retention.ms" = "05" }`))
 }
 
-// What is no whole number is the configuration's mistake, not the provider's.
+// The error for a fraction must point at the configuration instead of reporting a provider bug.
 func TestWholeNumbers(t *testing.T) {
 	t.Parallel()
 	for configuration, says := range map[string][]string{
@@ -250,7 +242,7 @@ data "kafkastorage_reserved_storage" "t" {
 	}
 }
 
-// Where the same apply creates the cluster, the plan says that its disks are not checked yet.
+// If the cluster is created in the same apply, the plan warns that the storage check is deferred.
 func TestTopicUnknownCluster(t *testing.T) {
 	t.Parallel()
 	w := tftest.NewWorkspace(t, unknownUntilApply("servers", `"b"`)+topic("t", 1, "")+`
@@ -262,7 +254,7 @@ provider "kafkastorage" {
 	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleNotJudged)
 }
 
-// A capacity that the same apply supplies holds up the check of the limit, and nothing else.
+// An unknown capacity defers only the storage check.
 func TestTopicUnknownCapacity(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -280,8 +272,7 @@ func TestTopicUnknownCapacity(t *testing.T) {
 	}
 }
 
-// Where the cluster is may be known only after apply. A read that then said "gone" would plan
-// the topic anew.
+// A refresh with unknown bootstrap servers must keep the state, or Terraform would plan to create the topic again.
 func TestTopicReadWithUnknownServers(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -301,8 +292,8 @@ func TestTopicReadWithUnknownServers(t *testing.T) {
 	w.Plan(tftest.NoChanges)
 }
 
-// Names that look odd and are legal stay as they are, and stay apart. A rename that only swaps dots for underscores
-// works, although Kafka cannot tell the two names apart: the old topic goes first.
+// Unusual but valid names must stay distinct. Replacing a period with an underscore works although the names collide,
+// because the old topic is deleted first.
 func TestTopicNames(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -314,13 +305,11 @@ func TestTopicNames(t *testing.T) {
 		odd += topicAt(fmt.Sprintf("t%d", i), name, 1, "")
 	}
 	w.Converge(odd + topicAt("one", "stock.levels", 1, ""))
-	w.Write(odd + topicAt("one", "stock_levels", 1, "")) // the old name goes first
+	w.Write(odd + topicAt("one", "stock_levels", 1, ""))
 	w.Apply(tftest.Success)
 	w.Plan(tftest.NoChanges)
 }
 
-// Kafka's own topics are never created or destroyed from here. They can be imported, changed
-// and left.
 func TestTopicInternal_IsNeverCreatedOrDestroyed(t *testing.T) {
 	t.Parallel()
 	const name = "__consumer_offsets"
@@ -342,13 +331,12 @@ func TestTopicInternal_IsNeverCreatedOrDestroyed(t *testing.T) {
 	}
 }
 
-// A rule of the cluster's own that no model holds is heard at plan, at the attribute that it
-// is about: for a new topic, for a change of settings and for more partitions.
+// A rejection by the broker must fail the plan at the relevant attribute.
 func TestTopicProbe_RefusalsAreHeardAtPlan(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
-	// A line each, because Terraform shows the one in question.
+	// One setting per line, because Terraform quotes the line with the error.
 	const settings = "config = {\n    \"retention.ms\" = 5\n    \"flush.ms\" = 7\n  }"
 	for _, c := range []struct {
 		request, code, message string
@@ -373,13 +361,13 @@ func TestTopicProbe_RefusalsAreHeardAtPlan(t *testing.T) {
 		t.Error("a plan has changed the topic")
 	}
 	fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Topic: "t", Code: "INVALID_PARTITIONS"})
-	w.Env["KAFKASTORAGE_PLAN_VALIDATION"] = "offline" // whose plan must not ask, does not
+	w.Env["KAFKASTORAGE_PLAN_VALIDATION"] = "offline" // skips the failing request
 	w.Write(topic("t", 2, settings))
 	w.Plan(tftest.Changes)
 }
 
-// A missing right is heard at plan, with the grant. Who may change nothing at all plans in
-// full: others apply. The cluster can grant Delete for all topics without telling.
+// Read-only credentials can still plan. A missing Delete is only a warning, because Kafka does not report every
+// permission that allows it.
 func TestTopicProbe_MissingRightsAreHeardAtPlan(t *testing.T) {
 	t.Parallel()
 	for missing, grant := range map[string]string{
@@ -421,13 +409,12 @@ func TestTopicProbe_MissingRightsAreHeardAtPlan(t *testing.T) {
 	}
 }
 
-// Settings that Kafka takes can keep data much longer than they say. A plan that writes them
-// tells by how much; a plan without changes, and one without advice, tells nothing.
+// The warning only appears for a changed topic, and only if advice is enabled.
 func TestTopicAdvice_GivesTheNumber(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), ""))
-	advised := configured(`"retention.ms" = 259200000`) // 3 d beside the segment.ms of 7 d
+	advised := configured(`"retention.ms" = 259200000`) // 3 days, with the default segment.ms of 7 days
 	w.Write(advised + topic("inherits", 1, ""))
 	got := w.Plan(tftest.Changes)
 	got.Contains(t, "Warning: "+titleOutlives, "Set segment.ms to at most 259200000 (3 d)")

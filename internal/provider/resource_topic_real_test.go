@@ -15,9 +15,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// The life of a topic on real brokers: it is born with their defaults and none of its own, grows in
-// place with its records, keeps every digit of 64 bits, is taken over as it is, and is neither
-// missed nor created again by a question when somebody deletes it.
+// Covers cluster defaults, an in-place update that keeps records and 64-bit values, import, and deletion outside
+// Terraform. Reading a deleted topic must not auto-create it.
 func TestRealTopic_Lifecycle(t *testing.T) {
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
@@ -60,8 +59,7 @@ func TestRealTopic_Lifecycle(t *testing.T) {
 	}
 }
 
-// A topic is its id: a saved destroy leaves alone what has taken its name, and a renamed block nothing that it could
-// lose.
+// A saved destroy plan must not delete a recreated topic, and a renamed block must not delete its topic.
 func TestRealTopic_NothingIsLost(t *testing.T) {
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
@@ -81,7 +79,7 @@ func TestRealTopic_NothingIsLost(t *testing.T) {
 	w.ExpectError(topic("t", 1, "")+topic("u", 1, ""), titleExists, "import {")
 }
 
-// Kafka gives new partitions as many replicas as the first one has, and while that moves it has too many.
+// New partitions get as many replicas as partition 0, which has too many during a reassignment.
 func TestRealTopic_PartitionsWaitForAReassignment(t *testing.T) {
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
@@ -109,8 +107,7 @@ func TestRealTopic_PartitionsWaitForAReassignment(t *testing.T) {
 	})
 }
 
-// What Kafka itself refuses is an error at plan. A name that collides with a live one only warns, because a plan may
-// delete the other topic first.
+// A name that collides with an existing topic is only a warning, because the plan may delete that topic first.
 func TestRealTopic_KafkasOwnRulesRefuseAtPlan(t *testing.T) {
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
@@ -125,8 +122,7 @@ func TestRealTopic_KafkasOwnRulesRefuseAtPlan(t *testing.T) {
 	w.Plan(tftest.Changes).Contains(t, titleCollides, "existing topic: stock.levels")
 }
 
-// One replica to three and back to two, with data, a producer and a consumer at work: no record is
-// lost, and each replica is in a rack of its own.
+// Changes the replication factor from 1 to 3 to 2. No record may be lost, and replicas must be in different racks.
 func TestRealTopic_ReplicasMoveUnderTraffic(t *testing.T) {
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
@@ -143,7 +139,7 @@ func TestRealTopic_ReplicasMoveUnderTraffic(t *testing.T) {
 		c.do(func(ctx context.Context) error {
 			placed, err := c.client.Replicas(ctx, "t")
 			for p, partition := range placed {
-				slices.Sort(partition.Replicas) // one node a rack
+				slices.Sort(partition.Replicas) // each broker has its own rack
 				if len(slices.Compact(partition.Replicas)) != factor || len(partition.InSync) != factor {
 					t.Errorf("partition %d: %+v", p, partition)
 				}

@@ -21,12 +21,10 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// bare is a topic that leaves everything to the cluster.
+// bare is a topic that uses only the cluster's defaults.
 const bare = "resource \"kafkastorage_topic\" \"t\" {\n  name = \"t\"\n}\n"
 
-// A topic is created, changed in place and deleted. What is left out follows the cluster,
-// a setting that is dropped falls back alone, and each plan after an apply is clean. With
-// the service's defaults one replica of a partition reserves 1673527296 bytes.
+// With the Event Streams defaults, one replica of a partition reserves 1673527296 bytes.
 func TestTopic_Lifecycle(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -39,21 +37,20 @@ func TestTopic_Lifecycle(t *testing.T) {
 
 	w.Converge(configured(`"retention.bytes" = 104857600, "segment.ms" = 300000`))
 	w.Write(topic("t", 4, `config = { "retention.bytes" = 53687091200 }`))
-	// 3 × 662700032 before, 4 × 3 × 56342085632 after; the number follows an old state too.
+	// The reservation grows from 3 × 662700032 to 4 × 3 × 56342085632, even without a refresh.
 	w.Plan(tftest.Changes, "-refresh=false").Contains(t, "1 to change, 0 to destroy", "1988100096 -> 676105027584",
 		`- "segment.ms" = "300000"`, "Warning: "+titleKeysMove)
 	w.Apply(tftest.Success)
 	sets(t, fake, "t", map[string]string{"retention.bytes": "53687091200"})
-	w.Converge(bare) // leaves 4 partitions, which are never a change
+	w.Converge(bare) // omitting partitions keeps all 4
 	sets(t, fake, "t", nil)
 	w.Destroy(tftest.Success)
 	if fake.Has("t") {
-		t.Error("destroyed and still there")
+		t.Error("the topic still exists after destroy")
 	}
 }
 
-// A number that a plan shows is a promise: the same in plan JSON and in the state, while
-// many topics are written at once.
+// The planned reservation must equal the applied one, even if many topics are created concurrently.
 func TestTopicReservedBytesSameInPlanAndApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -86,8 +83,7 @@ func TestTopicReservedBytesSameInPlanAndApply(t *testing.T) {
 	}
 }
 
-// Kafka cannot take partitions away. -replace meets the same error, because Terraform plans
-// the existing topic first; a taint makes a new topic.
+// -replace fails too, because Terraform first plans an update of the existing topic. A taint recreates it.
 func TestTopicFewerPartitions(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -103,8 +99,7 @@ func TestTopicFewerPartitions(t *testing.T) {
 	}
 }
 
-// A taint and a -replace plan a create while the topic is live: no error, and the topic
-// counts once, where exactly one such topic fits.
+// A taint and -replace plan a create while the topic still exists. The limit fits exactly one such topic.
 func TestTopicCreateWhileLiveIsPlanned(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -115,11 +110,10 @@ func TestTopicCreateWhileLiveIsPlanned(t *testing.T) {
 	fake.Disturb(
 		t,
 		kafkatest.Disturbance{Request: "DeleteTopics", How: kafkatest.CutAfter, Times: 1},
-	) // the delete is waited for all the same
+	) // the provider must still wait for the deletion
 	w.Converge(topic("t", 3, gibibyte))
 }
 
-// A topic deleted by hand is planned for creation; destroying one is no error.
 func TestTopicDeletedByHand(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -137,8 +131,6 @@ func TestTopicDeletedByHand(t *testing.T) {
 	}
 }
 
-// Two resources of one name would write to one topic, and a topic that exists is somebody's:
-// neither is created, and nothing of the existing one changes.
 func TestTopicTwoCreatesOfOneName(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -150,8 +142,7 @@ func TestTopicTwoCreatesOfOneName(t *testing.T) {
 	sets(t, fake, "t", map[string]string{"retention.ms": "5"})
 }
 
-// Records cannot be had back, so protection holds on every way to a delete. The provider's
-// default serves topics that say nothing.
+// The provider's deletion_protection is the default for topics that do not set their own.
 func TestTopicProtection_HoldsOnEveryWayToADelete(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -168,7 +159,7 @@ func TestTopicProtection_HoldsOnEveryWayToADelete(t *testing.T) {
 	w.Taint(topicT)
 	w.Apply(tftest.Failure).Contains(t, titleProtected, "terraform untaint")
 	if !fake.Has("t") || fake.Has("open") {
-		t.Fatal("want t alone")
+		t.Fatal("only topic t should exist")
 	}
 	w.MustRun(tftest.Success, "untaint", "-no-color", topicT)
 	w.Converge(topic("t", 2, "deletion_protection = false"))
@@ -180,8 +171,7 @@ func TestTopicProtection_HoldsOnEveryWayToADelete(t *testing.T) {
 	w.Destroy(tftest.Success)
 }
 
-// Adoption makes a topic what the configuration says, so the next plan is empty, and names the settings that go. What
-// it adds counts, not the whole topic: the limit is 3 partitions.
+// Adoption updates the topic and warns about removed overrides. Only its growth counts; the limit fits 3 partitions.
 func TestTopicAdoption(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -194,7 +184,7 @@ func TestTopicAdoption(t *testing.T) {
 	w.Write(topic("t", 1, ""))
 	w.Apply(tftest.Failure).Contains(t, titleFewer)
 
-	// One that stops half-way leaves no state: a tainted one would be replaced.
+	// A failed adoption must save no state, because Terraform would replace a tainted topic.
 	remove := fake.Fail(t, kafkatest.Fault{
 		Request: "CreatePartitions", Topic: "t", Code: "POLICY_VIOLATION", Writes: true,
 	})
@@ -210,8 +200,8 @@ func TestTopicAdoption(t *testing.T) {
 	sets(t, fake, "t", map[string]string{"retention.ms": "700000"})
 }
 
-// movable applies a topic of one replica on a fake cluster whose replicas can be moved:
-// partition 0 on broker 0, partition 1 on broker 1.
+// movable applies a topic with one replica on a fake cluster that supports reassignments. Partition 0 is on broker 0,
+// and partition 1 on broker 1.
 func movable(t *testing.T) (*tftest.Workspace, *kafkatest.FakeMoves) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -229,7 +219,6 @@ func replicated(factor int, more string) string {
 	return topic("t", 2, fmt.Sprintf("replication_factor = %d\n  %s", factor, more))
 }
 
-// The number of replicas changes in place, up and down, as far as there are brokers.
 func TestTopicReplicas_ChangeInPlace(t *testing.T) {
 	t.Parallel()
 	w, moves := movable(t)
@@ -246,8 +235,8 @@ func TestTopicReplicas_ChangeInPlace(t *testing.T) {
 	}
 }
 
-// While replicas move, metadata shows old and new ones together. That is no drift, and
-// somebody else's move is not started over.
+// During a reassignment, metadata lists both old and new replicas. The provider must not restart one that it did not
+// begin.
 func TestTopicReplicas_AMoveIsNoDrift(t *testing.T) {
 	t.Parallel()
 	w, moves := movable(t)
@@ -265,8 +254,7 @@ func TestTopicReplicas_AMoveIsNoDrift(t *testing.T) {
 	w.Plan(tftest.Changes).Contains(t, "~ replication_factor = 2 -> 1")
 }
 
-// A topic is its id, not its name: a state deletes nothing in another cluster, or where somebody has made the topic
-// anew. One ordinary apply takes over what the configuration keeps.
+// A topic with the same name but a different ID must not be deleted until an apply has adopted it.
 func TestTopicOfAnotherCluster_IsKeptUntilAnApplyTakesItOver(t *testing.T) {
 	t.Parallel()
 	first, second := kafkatest.StartFake(t, kafkatest.FakeOptions{}), kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -282,7 +270,7 @@ func TestTopicOfAnotherCluster_IsKeptUntilAnApplyTakesItOver(t *testing.T) {
 			got := w.Destroy(tftest.Failure, option)
 			got.Contains(t, "Error: "+titleAnother)
 			if n := got.Count("terraform state rm"); n != 1 {
-				t.Errorf("the way out is told %d times:\n%s", n, got.Text)
+				t.Errorf("the fix appears %d times:\n%s", n, got.Text)
 			}
 		}
 	}
@@ -293,16 +281,15 @@ func TestTopicOfAnotherCluster_IsKeptUntilAnApplyTakesItOver(t *testing.T) {
 	if !second.Has("t") || !second.Has("u") {
 		t.Fatal("a topic of the second cluster is gone")
 	}
-	w.Apply(tftest.Success).Contains(t, "0 added, 1 changed, 0 destroyed") // the other was changed beside the -replace
+	w.Apply(tftest.Success).Contains(t, "0 added, 1 changed, 0 destroyed") // the failed -replace adopted the other
 	w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	w.Destroy(tftest.Success)
 	if second.Has("t") || !first.Has("t") {
-		t.Error("want the topics of the first cluster alone")
+		t.Error("only the first cluster's topics should exist")
 	}
 }
 
-// A plan is made for a topic: for another one of the same name, or one that somebody has changed since, it is refused
-// before anything is sent.
+// If a topic was changed, deleted or recreated since the plan, the apply must fail before it sends anything.
 func TestTopicPlan_IsForTheTopicThatItWasMadeFor(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -340,21 +327,21 @@ func TestTopicPlan_IsForTheTopicThatItWasMadeFor(t *testing.T) {
 	apply().Contains(t, titleOutdated, `Topic "t" was deleted`)
 }
 
-// A broker that catches up leaves out topics that exist. They do not leave the state for that.
+// A lagging broker can omit topics that exist.
 func TestTopicThatOneBrokerDoesNotKnow_StaysInTheState(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
 	w.Converge(topic("t", 1, ""))
-	fake.Fail(t, kafkatest.Fault{ // in the list of all topics, and when asked for alone
+	fake.Fail(t, kafkatest.Fault{ // both when listing all topics and when looking up this one
 		Request: "Metadata", Topic: "t", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2,
 	})
 	w.Plan(tftest.Failure).Contains(t, "Error: Brokers disagree", `"t" is on broker`)
 	w.Plan(tftest.NoChanges)
 }
 
-// Ctrl-C and a timeout end the wait, not the move: the state keeps the old number, and the
-// next apply joins.
+// Ctrl-C and timeouts stop the wait, not the reassignment. The state keeps the old factor until a later apply
+// completes.
 func TestTopicReplicas_AnInterruptedRunIsContinued(t *testing.T) {
 	t.Parallel()
 	w, moves := movable(t)
@@ -381,8 +368,7 @@ func TestTopicReplicas_AnInterruptedRunIsContinued(t *testing.T) {
 	w.Converge(replicated(2, ""))
 }
 
-// -1 leaves the factor to the cluster: it stays as written, plans nothing, and the real
-// number counts.
+// -1 stays in the state and causes no diff, but the reservation uses the actual replication factor.
 func TestTopicReplicas_MinusOneStays(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -395,8 +381,7 @@ func TestTopicReplicas_MinusOneStays(t *testing.T) {
 	w.Converge(replicated(3, gibibyte))
 }
 
-// A creation whose answer is lost must not leave a topic that no state knows: it is
-// recognised and kept. A stranger's topic that came meanwhile is not.
+// If the response is lost, the provider must recognize its own topic, but not adopt one that someone else created.
 func TestTopicCreate_WhoseAnswerIsLostIsKept(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -407,7 +392,7 @@ func TestTopicCreate_WhoseAnswerIsLostIsKept(t *testing.T) {
 	const config = `config = { "max.message.bytes" = 5 }`
 	w.Converge(topic("t", 3, config))
 	if remove() == 0 {
-		t.Error("nothing was disturbed")
+		t.Error("no fault was injected")
 	}
 
 	w.Write(topic("t", 3, config) + topic("u", 3, config))
@@ -420,8 +405,7 @@ func TestTopicCreate_WhoseAnswerIsLostIsKept(t *testing.T) {
 	}
 }
 
-// A topic that is created and does not show yet comes back into the state: Terraform learns
-// of it in that answer only.
+// The response to Create is Terraform's only chance to record the topic, even if it cannot be read yet.
 func TestTopicStateComesWithError(t *testing.T) {
 	t.Parallel()
 	for _, fault := range []kafkatest.Fault{
@@ -439,8 +423,7 @@ func TestTopicStateComesWithError(t *testing.T) {
 	}
 }
 
-// Ctrl-C, or a job that is cancelled with SIGTERM to all of its processes, while the cluster creates the topic: the
-// state holds it, and the next apply goes on from there.
+// Covers Ctrl-C, and a CI job that sends SIGTERM to all its processes.
 func TestTopicCreate_InterruptedKeepsWhatIsCreated(t *testing.T) {
 	t.Parallel()
 	for _, cancelled := range []bool{false, true} {
@@ -468,7 +451,7 @@ func TestTopicCreate_InterruptedKeepsWhatIsCreated(t *testing.T) {
 	}
 }
 
-// A provider outlives neither SIGTERM nor a Terraform that was killed.
+// The provider ignores SIGTERM, so it must notice when Terraform is killed.
 func TestProvider_EndsWithItsTerraform(t *testing.T) {
 	t.Parallel()
 	_, applied, providers := creating(t)
@@ -485,12 +468,12 @@ func TestProvider_EndsWithItsTerraform(t *testing.T) {
 		select {
 		case <-time.After(50 * time.Millisecond):
 		case <-ctx.Done():
-			t.Fatal("a provider is still there")
+			t.Fatal("a provider process is still running")
 		}
 	}
 }
 
-// creating is an apply whose topic "t" the cluster has created and not answered yet, with its provider's processes.
+// creating starts an apply, and returns when the cluster has created topic "t" but has not responded yet.
 func creating(t *testing.T) (w *tftest.Workspace, applied *tftest.Process, providers []*os.Process) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -527,8 +510,7 @@ func creating(t *testing.T) (w *tftest.Workspace, applied *tftest.Process, provi
 	return w, applied, providers
 }
 
-// A change that fails half-way leaves what was done in the state and the rest to the next
-// run; one that a service acknowledges and does not keep is found out.
+// The state must record only the steps that succeeded, and no setting that the cluster acknowledged but discarded.
 func TestTopicUpdate_HalfDoneIsSeenByTheNextPlan(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -552,7 +534,7 @@ func TestTopicUpdate_HalfDoneIsSeenByTheNextPlan(t *testing.T) {
 	w.Converge(topic("t", 3, `config = { "retention.ms" = 3000 }`))
 }
 
-// A creation that goes wrong must not taint the topic: the next apply would delete it.
+// The next apply would delete a tainted topic.
 func TestTopicCreate_ThatGoesWrongIsMendedInPlace(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -565,14 +547,13 @@ func TestTopicCreate_ThatGoesWrongIsMendedInPlace(t *testing.T) {
 	w.Converge(configured(`"retention.ms" = 3000`))
 }
 
-// A read that is denied is an error and never means "gone" or "no settings".
 func TestTopicRead_DeniedIsAnErrorAndTheStateStays(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
 	w.Converge(configured(`"retention.ms" = 5`))
 	for _, request := range []string{"DescribeConfigs", "Metadata"} {
-		if request == "Metadata" { // whoever may not describe a topic does not find it in the list of all
+		if request == "Metadata" { // without Describe, the topic is missing from the list of all topics
 			if err := fake.Cluster.DeleteTopic("t"); err != nil {
 				t.Fatal(err)
 			}
@@ -584,9 +565,8 @@ func TestTopicRead_DeniedIsAnErrorAndTheStateStays(t *testing.T) {
 	}
 }
 
-// Every setting of a topic is one of three kinds for a plan: the topic's own, which it
-// manages; what operators put there during a reassignment, and what somebody else's tiering
-// set, which it leaves alone; and null, which owns nothing.
+// Replication throttles and tiered storage settings that are set elsewhere are not drift. A null element manages
+// nothing.
 func TestTopicReadLeavesForeignSettingsAlone(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})

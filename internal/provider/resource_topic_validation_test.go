@@ -17,7 +17,8 @@ const (
 	titleNotValidated = "The cluster did not validate the whole plan"
 )
 
-// To Kafka a.b and a_b are one name. Two topics of a plan cannot share it; one that exists may be deleted by the plan.
+// A collision of a.b and a_b within a plan is an error. One with an existing topic only warns, because the plan may
+// delete that topic.
 func TestValidation_NamesThatCollide(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -36,7 +37,7 @@ func TestValidation_NamesThatCollide(t *testing.T) {
 	w.Apply(tftest.Success)
 }
 
-// Each question that a throttled cluster gets uses up the quota that the apply needs.
+// Validate-only requests consume the mutation quota that the apply needs.
 func TestValidation_AThrottledClusterIsNotAskedAgain(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -48,14 +49,13 @@ func TestValidation_AThrottledClusterIsNotAskedAgain(t *testing.T) {
 	remove := fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "THROTTLING_QUOTA_EXCEEDED"})
 	got := w.Plan(tftest.Changes)
 	asked, told := remove(), got.Count("Warning: "+titleNotValidated)
-	if asked > 2 || told != 1 { // one question is for the defaults
-		t.Errorf("asked %d times, told %d times:\n%s", asked, told, got.Text)
+	if asked > 2 || told != 1 { // one request reads the defaults
+		t.Errorf("%d requests and %d warnings:\n%s", asked, told, got.Text)
 	}
 	got.Contains(t, "controller_mutation_rate")
 }
 
-// Who may change topics and not create them learns that at plan, also before there is any topic. Credentials that only
-// read are for plans.
+// A missing Create permission must fail the plan even on an empty cluster, unless the credentials are read-only.
 func TestValidation_MissingCreateIsFoundAtPlan(t *testing.T) {
 	t.Parallel()
 	onCluster := kafkatest.Right{Operation: "DescribeConfigs"}

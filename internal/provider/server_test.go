@@ -16,7 +16,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// connected is the server of a provider that is configured for a cluster.
+// connected returns a provider server that is configured for the fake cluster.
 func connected(t *testing.T, fake *kafkatest.Fake) (tfprotov6.ProviderServer, *tfprotov6.GetProviderSchemaResponse) {
 	t.Helper()
 	t.Setenv("KAFKASTORAGE_BOOTSTRAP_SERVERS", fake.Bootstrap())
@@ -32,8 +32,8 @@ func connected(t *testing.T, fake *kafkatest.Fake) (tfprotov6.ProviderServer, *t
 	return server, schema
 }
 
-// Terraform prints the warnings of plan and apply together, so only the plan gives advice. Old versions, such as 1.8,
-// do not tell the two apart.
+// Terraform prints plan and apply warnings together, so advice would appear twice. Older versions, such as 1.8, give no
+// hint which phase is running.
 func TestServer_GivesAdviceAtPlanOnly(t *testing.T) {
 	fake := kafkatest.StartFake(t, tieredFake())
 	t.Setenv("KAFKASTORAGE_BOOTSTRAP_SERVERS", fake.Bootstrap())
@@ -56,7 +56,6 @@ func TestServer_GivesAdviceAtPlanOnly(t *testing.T) {
 	}
 }
 
-// What a call brings along, such as its loggers, is free once the call has ended.
 func TestServer_ForgetsEndedCalls(t *testing.T) {
 	server, schema := connected(t, kafkatest.StartFake(t, kafkatest.FakeOptions{}))
 	type key struct{}
@@ -90,7 +89,7 @@ func TestServer_ForgetsEndedCalls(t *testing.T) {
 			kept++
 		}
 	}
-	if kept > 1 { // the first reading of the cluster may keep one
+	if kept > 1 { // the cluster snapshot may retain one
 		t.Errorf("the contexts of %d of %d calls are kept", kept, len(brought))
 	}
 	runtime.KeepAlive(server)
@@ -98,7 +97,7 @@ func TestServer_ForgetsEndedCalls(t *testing.T) {
 
 func TestServer_StopInterruptsAnApply(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	// Kafka's quota on changes asks to wait, and the provider does, as long as timeouts.create allows.
+	// A throttled create is retried until timeouts.create expires.
 	fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Writes: true, Code: "THROTTLING_QUOTA_EXCEEDED"})
 	server, schema := connected(t, fake)
 	typ := schema.ResourceSchemas[topicKind].ValueType()
@@ -118,7 +117,7 @@ func TestServer_StopInterruptsAnApply(t *testing.T) {
 	}()
 	ticker := time.NewTicker(10 * time.Millisecond)
 	defer ticker.Stop()
-	for fake.Requests()["CreateTopics"] < 3 { // one asks for rights only
+	for fake.Requests()["CreateTopics"] < 3 { // one of them only checks permissions
 		select {
 		case err := <-ended:
 			t.Fatal("ended before it was stopped: ", err)

@@ -45,8 +45,8 @@ func generateFleet(random *rand.Rand) []fleetTopic {
 	return fleet
 }
 
-// startFleet starts a cluster with the fleet, and sizes as they usually are: a few topics have most of the bytes. It
-// returns the configuration that imports the topics, and the same without the imports.
+// startFleet starts a cluster with the fleet, in which a few topics have most of the data. It returns the configuration
+// with and without import blocks.
 func startFleet(t *testing.T) (fake *kafkatest.Fake, sizes map[string]int64, imports, resources string) {
 	t.Helper()
 	fake = kafkatest.StartFake(t, kafkatest.FakeOptions{Config: map[string]string{"default.replication.factor": "3"}})
@@ -69,8 +69,8 @@ func startFleet(t *testing.T) (fake *kafkatest.Fake, sizes map[string]int64, imp
 	return fake, sizes, blocks.String() + all.String(), all.String()
 }
 
-// A fleet that is kept by time: nobody is bothered with what is there, usual new topics pass while there is room, and
-// on a disk that is nearly full only growth is refused.
+// Existing topics cause no warnings, typical new topics pass while there is room, and nearly full disks only block
+// growth.
 func TestMeasured_AFleetKeptByTime(t *testing.T) {
 	t.Parallel()
 	fake, sizes, imports, fleet := startFleet(t)
@@ -106,12 +106,12 @@ func TestMeasured_AFleetKeptByTime(t *testing.T) {
   config = { "retention.ms" = 604800000 }`
 	w.Write(fleet + topic("known", 10, known))
 	w.Plan(tftest.Failure).Contains(t, titleLimit, "broker 0 is 84 % full", "To fit, set")
-	// the first topic sets nothing
+	// Change an unrelated setting of the first topic, which has no overrides.
 	w.Write(strings.Replace(fleet, "jsondecode(\"{", "jsondecode(\"{\\\"flush.ms\\\":\\\"7\\\"", 1))
 	w.Plan(tftest.Changes).Omits(t, "Warning", "Error")
 }
 
-// Totals are what the disks hold and what planned topics add, and enforce compares them with the disks.
+// The totals are the current disk usage plus the growth of the planned topics.
 func TestMeasured_TotalsByHand(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Config: map[string]string{"default.replication.factor": "3"}})
@@ -130,7 +130,7 @@ func TestMeasured_TotalsByHand(t *testing.T) {
 		"live_bytes":      "193273528320",  // 3 replicas of 60 GiB
 		"peak_bytes":      "465221713920",  // with 3 replicas of a day at 1 MiB/s, and half of a segment of 100 MiB
 		"capacity_bytes":  "3221225472000", // of three brokers
-		"limit_bytes":     "2609192632320", // 193273528320 and 85 % - 100 GiB of each broker
+		"limit_bytes":     "2609192632320", // 193273528320 + 3 × (850 GiB - 100 GiB)
 		"available_bytes": "2143970918400",
 		"summary":         `"180.0 GiB stored, 433.2 GiB after this plan, limit 2.3 TiB, 1.9 TiB left"`,
 	}
@@ -141,7 +141,7 @@ func TestMeasured_TotalsByHand(t *testing.T) {
 	w.Plan(tftest.Failure).Contains(t, "Error: "+titleLimit, "stored now", "broker 0 is 10 % full")
 }
 
-// Each obstacle is one clear message: a right that is missing, a broker that is down, and brokers that are too old.
+// Each cause must be explained exactly once.
 func TestMeasured_SaysWhyDisksCannotBeRead(t *testing.T) {
 	t.Parallel()
 	denied, tooOld := kafkatest.FakeOptions{}, kafkatest.FakeOptions{Version: "3.2"}
@@ -157,7 +157,7 @@ func TestMeasured_SaysWhyDisksCannotBeRead(t *testing.T) {
 		code    int
 		says    []string
 	}{
-		"right":  {denied, "", false, 1, []string{"Error: " + titleNoDisks, "--operation Describe --cluster"}},
+		"denied": {denied, "", false, 1, []string{"Error: " + titleNoDisks, "--operation Describe --cluster"}},
 		"warned": {denied, `enforcement = "warn"`, false, 2, []string{"Warning: " + titleNoDisks}},
 		"old":    {tooOld, "", false, 1, []string{"Error: " + titleNoDisks, "Set capacity_bytes"}},
 		"down": {
@@ -180,14 +180,14 @@ func TestMeasured_SaysWhyDisksCannotBeRead(t *testing.T) {
 			got := w.Plan(tt.code)
 			got.Contains(t, tt.says...)
 			if n := got.Count("kafka-acls.sh") + got.Count("Set capacity_bytes") + got.Count("these brokers"); n != 1 {
-				t.Errorf("the cause is told %d times:\n%s", n, got.Text)
+				t.Errorf("the cause appears %d times:\n%s", n, got.Text)
 			}
 		})
 	}
 }
 
-// 1,000 bytes per second for four days are a rate, and what was loaded at once is none. Forever is no better than
-// a month.
+// Four days at 1,000 bytes per second give a measurable rate; a bulk load does not. Infinite retention must be rejected
+// like a month.
 func TestMeasured_OnlyAKnownRateRefuses(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())

@@ -17,15 +17,14 @@ import (
 // 1 GiB + 512 MiB + 2 × 10 MiB × (1 GiB / 512 MiB + 1).
 const servicePartition = 1673527296
 
-// capacityFor is the smallest capacity of which 90 percent make the limit.
+// capacityFor returns the smallest capacity whose 90 % equals limit.
 func capacityFor(limit int64) int64 {
 	n := new(big.Int).Mul(big.NewInt(limit), big.NewInt(100))
 	return n.Add(n, big.NewInt(89)).Quo(n, big.NewInt(90)).Int64()
 }
 
-// The promise of the product, end to end: any two of three topics fit and all three do not, so the
-// plan is refused and nothing exists afterwards; with one of them smaller the sum is exactly the
-// limit, the service accepts all of it, and both sides count the same bytes.
+// Any two of the three topics fit, but not all. With one made smaller, the total equals the limit, and the provider and
+// the broker policy must count the same bytes.
 func TestRealQuota_PlanKnowsWhatTheServiceWouldRefuse(t *testing.T) {
 	c := freshReal(t, realService)
 	capacity := capacityFor(7 * servicePartition)
@@ -48,13 +47,13 @@ func TestRealQuota_PlanKnowsWhatTheServiceWouldRefuse(t *testing.T) {
 		t.Errorf("the policy counts %d", policy.Total)
 	}
 
-	// Partitions are added past every policy of Kafka: there the plan is the only check.
+	// CreatePartitions bypasses broker policies, so the plan is the only check.
 	if words := c.JudgePartitions(t, "c", 2); words == "" {
-		t.Error("the policy's rule lets a partition more pass")
+		t.Error("the policy's rule allows one more partition")
 	}
 	w.ExpectError(two+topic("c", 2, ""), titleLimit)
 
-	// One byte less of a limit, and both refuse the last topic.
+	// With a limit that is one byte lower, both reject the last topic.
 	w.Write(two)
 	w.Apply(tftest.Success)
 	capacity = capacityFor(7*servicePartition - 1)
@@ -65,8 +64,8 @@ func TestRealQuota_PlanKnowsWhatTheServiceWouldRefuse(t *testing.T) {
 	w.Apply(tftest.Failure).Contains(t, titlePolicy, "POLICY_VIOLATION")
 }
 
-// Between plan and apply of a saved plan the cluster may fill up: apply judges once more. Where no
-// capacity is set the service's own refusal is heard, at plan.
+// The cluster can fill up after a plan is saved. Without a configured capacity, the plan reports the broker policy's
+// error.
 func TestRealQuota_SavedPlanIsJudgedAgain(t *testing.T) {
 	c := freshReal(t, realService)
 	capacity := capacityFor(7 * servicePartition)
@@ -79,13 +78,13 @@ func TestRealQuota_SavedPlanIsJudgedAgain(t *testing.T) {
 	refused.Contains(t, "Error: "+titleLimit)
 	refused.Omits(t, "POLICY_VIOLATION")
 	if !c.has("a") || c.has("b") {
-		t.Error("the cluster holds something else than a and foreign")
+		t.Error("topic a should exist, and topic b should not")
 	}
 	w.Header = providerBlock(c.Bootstrap(), `platform = "event_streams"`)
 	w.ExpectError(topic("a", 2, "")+topic("b", 2, ""), titlePolicy, "POLICY_VIOLATION")
 }
 
-// A team that may do nothing outside its prefix leaves replicas to the cluster, also for its first topic.
+// A team with permissions only on its prefix can omit replication_factor, even for its first topic.
 func TestRealQuota_ATeamLeavesReplicasToTheCluster(t *testing.T) {
 	c := freshSecure(t)
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{

@@ -16,12 +16,11 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// gibibyte is the body of a topic that keeps 1 GiB: with the service's defaults 1673527296
-// bytes a partition, so that three of them are 90 % of 5578424320.
+// gibibyte sets 1 GiB of retention. With the Event Streams defaults, a partition then reserves 1673527296 bytes, and
+// three partitions are 90 % of 5578424320.
 const gibibyte = `config = { "retention.bytes" = 1073741824 }`
 
-// Each topic alone fits, both together do not: no check of single topics sees that. The first
-// of the two calls is within the limit, so one error is due, whichever comes second.
+// Each topic fits alone, but not both. Only the one that is planned second gets an error.
 func TestQuota_RefusesWhatOnlyTogetherIsTooMuch(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -38,8 +37,6 @@ func TestQuota_RefusesWhatOnlyTogetherIsTooMuch(t *testing.T) {
 	w.Converge(both)
 }
 
-// A value that a message offers is copied at night without thinking: it must plan, and be the
-// most that does.
 func TestQuota_WhatItOffersFitsAndNoMore(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -49,7 +46,7 @@ func TestQuota_WhatItOffersFitsAndNoMore(t *testing.T) {
 	number := func(pattern string) int {
 		offered := regexp.MustCompile(pattern).FindStringSubmatch(refused.Flat())
 		if offered == nil {
-			t.Fatalf("nothing is offered:\n%s", refused.Text)
+			t.Fatalf("the error has no suggestion:\n%s", refused.Text)
 		}
 		n, _ := strconv.Atoi(offered[1])
 		return n
@@ -66,8 +63,7 @@ func TestQuota_WhatItOffersFitsAndNoMore(t *testing.T) {
 	w.ExpectError(keeps(retention+1), titleLimit)
 }
 
-// Only growth is refused: on a cluster over its limit one can still shrink, change what does
-// not count, and delete. Releases are not credited, because Terraform may apply growth first.
+// Deletions free no storage in the same plan, because Terraform may apply the growth first.
 func TestQuota_RefusesOnlyGrowth(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -85,7 +81,7 @@ func TestQuota_RefusesOnlyGrowth(t *testing.T) {
 		{"a shrink", topic("a", 3, `config = { "retention.bytes" = 1048576 }`) + b, 2},
 		{"a delete", a, 2},
 		{"one byte more", topic("a", 3, `config = { "retention.bytes" = 1073741825 }`) + b, 1},
-		{"growth beside a release", topic("a", 4, gibibyte), 1},
+		{"growth with a deletion", topic("a", 4, gibibyte), 1},
 	} {
 		w.Write(step.configuration)
 		if got := w.Run("plan", "-no-color", "-input=false", "-detailed-exitcode"); got.Code != step.code {
@@ -96,8 +92,7 @@ func TestQuota_RefusesOnlyGrowth(t *testing.T) {
 	w.Destroy(tftest.Success)
 }
 
-// A topic that nothing bounds cannot be held against a limit: creating one is refused with a
-// bound that fits; one that is unbounded already is left alone.
+// The error suggests a size limit that fits. Existing topics without a size limit can still be changed.
 func TestQuota_RefusesToCreateWhatNothingBounds(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -107,7 +102,7 @@ func TestQuota_RefusesToCreateWhatNothingBounds(t *testing.T) {
 	refused := w.ExpectError(free, titleUnbounded)
 	offered := regexp.MustCompile(`"retention.bytes" = "(\d+)"`).FindStringSubmatch(refused.Flat())
 	if offered == nil {
-		t.Fatalf("no bound is offered:\n%s", refused.Text)
+		t.Fatalf("the error suggests no size limit:\n%s", refused.Text)
 	}
 	w.Write(topic("a", 3, fmt.Sprintf(`config = { "retention.bytes" = %s }`, offered[1])))
 	w.Plan(tftest.Changes)
@@ -121,8 +116,8 @@ func TestQuota_RefusesToCreateWhatNothingBounds(t *testing.T) {
 	w.Plan(tftest.Changes)
 }
 
-// The emergency switch beats the configuration, both ways, and every run says so where it
-// opens the gate. Without a capacity nothing is enforced and everything is still computed.
+// The variable can relax or tighten enforcement, and relaxing it causes a warning. Without a capacity, reservations are
+// computed but not enforced.
 func TestQuota_EnvironmentBeatsConfiguration(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -152,7 +147,7 @@ func TestQuota_EnvironmentBeatsConfiguration(t *testing.T) {
 	w.Plan(tftest.Failure).Contains(t, titleLimit)
 }
 
-// A total that leaves topics out is too low, so growth is refused: once at length.
+// The total would be too low without the hidden topics. Only the first error has the full explanation.
 func TestQuota_RefusesGrowthWhereTopicsAreHidden(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -169,7 +164,7 @@ func TestQuota_RefusesGrowthWhereTopicsAreHidden(t *testing.T) {
 	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleUnreadable)
 }
 
-// With a prefix only the topics of one team count, here and in the data source. 5578424320 bytes hold three partitions.
+// The prefix applies to resources and to the data source. A capacity of 5578424320 bytes fits three partitions.
 func TestQuota_TopicPrefixIsABudget(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -196,9 +191,8 @@ func TestQuota_TopicPrefixIsABudget(t *testing.T) {
 	w.Plan(tftest.Failure).Contains(t, "Provider setting is missing", "capacity_bytes")
 }
 
-// A replacement is no growth, but on a cluster over its limit a service may refuse the create
-// that follows the delete. Terraform drops the warnings of a replacement's second plan call; a
-// taint makes one call, and is heard.
+// A replacement is not growth, but a service that is over its limit may reject the create after the delete. Only a
+// taint shows the warning, because Terraform drops warnings from the second plan call of -replace.
 func TestQuota_WarnsThatAReplacementMayNotComeBack(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -211,8 +205,7 @@ func TestQuota_WarnsThatAReplacementMayNotComeBack(t *testing.T) {
 	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleMayNotComeBack)
 }
 
-// Topics that are written one after the other count once each, by name: after the first
-// creates of an apply the rest must still fit exactly. 6 × 1673527296 are 90 % of 11156848640.
+// Topics that the apply has already created must not count twice. 6 × 1673527296 is 90 % of 11156848640.
 func TestTopicCountsOnceInApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -226,8 +219,8 @@ func TestTopicCountsOnceInApply(t *testing.T) {
 	w.Plan(tftest.NoChanges)
 }
 
-// With a state that is not refreshed a call without a change can look like growth: it books
-// nothing, or it would refuse others.
+// Without a refresh, an unchanged resource can be larger than its topic. That is not growth, because nothing is
+// applied.
 func TestTopicStaleStateBooksNothing(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -237,11 +230,11 @@ func TestTopicStaleStateBooksNothing(t *testing.T) {
 	w.Header = eventStreams(fake, 1<<30, "")
 	w.Write(topic("t", 3, gibibyte))
 	w.Plan(tftest.NoChanges, "-refresh=false")
-	w.Plan(tftest.Failure).Contains(t, titleLimit) // refreshed, the growth back to 1 GiB shows
+	w.Plan(tftest.Failure).Contains(t, titleLimit) // the refresh reveals the growth back to 1 GiB
 }
 
-// terraform plan -destroy walks an ordinary plan first, in which a topic that does not exist
-// yet is growth. The two documented ways out have to work.
+// A destroy starts with a normal plan, in which a missing topic counts as growth. Both documented workarounds must
+// work.
 func TestTopicDestroyOverLimit(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -254,8 +247,7 @@ func TestTopicDestroyOverLimit(t *testing.T) {
 	w.Destroy(tftest.Success)
 }
 
-// A process reads the cluster once, however many topics it plans: a plan without changes costs
-// the same requests for one topic as for forty, and an apply asks and writes for what changes.
+// A no-op plan sends the same requests for one topic as for forty, and an apply only writes what changes.
 func TestRequests_OneReadingOfTheClusterPerProcess(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -272,7 +264,7 @@ func TestRequests_OneReadingOfTheClusterPerProcess(t *testing.T) {
 	}
 	many := plan(forty.String())
 	one := plan(topic("t00", 1, ""))
-	// The first contact asks three servers at once, and how many of them are in time differs.
+	// Bootstrapping contacts three servers concurrently, and a varying number of those requests arrive.
 	for _, requests := range []map[string]int{one, many} {
 		if n := requests["Metadata"]; n > 5 {
 			t.Errorf("%d metadata requests", n)
@@ -292,13 +284,13 @@ func TestRequests_OneReadingOfTheClusterPerProcess(t *testing.T) {
 			writes++
 		}
 	}
-	// Five for each process: first contact with three servers, all topics, the library's own.
+	// Up to five per process: three to bootstrap, one to list topics, and one from the client library.
 	if n := fake.Requests()["Metadata"]; writes != 1 || n > 10 {
 		t.Errorf("%d writes, %v", writes, fake.Requests())
 	}
 }
 
-// What lets the disks fill up below the limit is told once, with the first growth.
+// A configuration that lets disks fill up below the limit gets one warning, at the first growth.
 func TestQuota_WarnsOfALimitThatChecksLittle(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Config: map[string]string{"default.replication.factor": "3"}})

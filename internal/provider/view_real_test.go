@@ -13,14 +13,13 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// teamRights are those that the guide to permissions grants to a team, for topics whose names begin with "app-".
+// teamRights lets a team manage topics that start with "app-", but not read disk usage.
 var teamRights = []kafkatest.Grant{
 	{Operations: []string{"Create", "Alter", "AlterConfigs", "Delete"}, TopicPrefix: "app-"},
 	{Operations: []string{"DescribeConfigs"}},
 }
 
-// A team's credentials see its own topics only. Kafka leaves the others out of every list in silence, so a total over
-// them would let any plan pass.
+// Kafka silently omits topics that a principal may not describe, so a total of the visible ones would be too low.
 func TestRealView_PartialRefusesGrowthOnly(t *testing.T) {
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{
@@ -48,7 +47,7 @@ func TestRealView_PartialRefusesGrowthOnly(t *testing.T) {
 	w.Write(grown)
 	w.Plan(tftest.Failure)
 
-	// What the message says to grant is enough.
+	// The permissions that the error suggests must be sufficient.
 	c.SetGrants(t, kafkatest.UserWriter, append(teamRights[:2:2],
 		kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}, TopicPrefix: "*"})...)
 	w.Header = quota("")
@@ -56,7 +55,7 @@ func TestRealView_PartialRefusesGrowthOnly(t *testing.T) {
 	w.Plan(tftest.Changes).Omits(t, titleUnreadable)
 }
 
-// A deletion says what it loses, as far as the user may know it.
+// The warning is as precise as the principal's permissions allow.
 func TestRealView_DeletionSaysWhatIsLost(t *testing.T) {
 	c := freshSecure(t)
 	c.SetGrants(t, kafkatest.UserWriter, teamRights...)
@@ -65,7 +64,7 @@ func TestRealView_DeletionSaysWhatIsLost(t *testing.T) {
 	w.Converge(one + empty)
 	c.do(func(ctx context.Context) error { return c.client.Produce(ctx, "app-one", "a record") })
 	w.Write(empty)
-	w.Plan(tftest.Changes).Contains(t, `"app-one" stores 1 record`) // without the right to read sizes
+	w.Plan(tftest.Changes).Contains(t, `"app-one" stores 1 record`) // sizes are not readable yet
 	c.SetGrants(
 		t,
 		kafkatest.UserWriter,
@@ -77,10 +76,10 @@ func TestRealView_DeletionSaysWhatIsLost(t *testing.T) {
 	w.Plan(tftest.Changes).Omits(t, "Warning")
 }
 
-// A topic that could be created and not be read back is refused before anything is sent, with the right to grant.
+// The plan must also fail if the topic could be created but not read back.
 func TestRealView_IncompleteRightsAreFoundAtPlan(t *testing.T) {
 	c := freshSecure(t)
-	c.create(kafkatest.RealTopic{Name: "other", Partitions: 1}) // without any right to write, credentials only plan
+	c.create(kafkatest.RealTopic{Name: "other", Partitions: 1}) // keeps the credentials from being read-only
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 	w.Write(topic("app-new", 1, ""))
 	for missing, rights := range map[string][]string{
@@ -97,7 +96,7 @@ func TestRealView_IncompleteRightsAreFoundAtPlan(t *testing.T) {
 		}
 		w.Plan(code).Contains(t, missing)
 	}
-	// A team without any topic yet is known by its rights to the new one.
+	// If no topic is visible, the permissions on the new topic show that the credentials are not read-only.
 	c.SetGrants(t, kafkatest.UserWriter, teamRights[1],
 		kafkatest.Grant{Operations: []string{"Alter", "AlterConfigs", "Delete"}, TopicPrefix: "app-"})
 	w.Plan(tftest.Failure).Contains(t, "--operation Create --topic 'app-new'")

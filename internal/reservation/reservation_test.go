@@ -36,8 +36,7 @@ func topic(partitions, replicas, retention, segment, index int64, policy string)
 	}
 }
 
-// The rule's known answers, worked out by hand from the vendor's formula. A
-// rounding or an index term left out changes most of them.
+// The expected values were calculated from IBM's formula, independently of the code.
 func TestOf_KnownAnswers(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -74,7 +73,7 @@ func TestOf_KnownAnswers(t *testing.T) {
 		{"retention of two segments", 100 * mib, 50 * mib, 10 * mib, 2, "delete", 3, 440401920},
 		{"fifteen partitions of 3.5 GiB", 3758096384, 512 * mib, 10 * mib, 15, "delete", 8, 66941091840},
 	} {
-		// Replicas do not count here, so a wrong multiplication would show.
+		// Event Streams must ignore the replication factor of 3.
 		got, err := reservation.Of(reservation.EventStreams,
 			topic(c.partitions, 3, c.retention, c.segment, c.index, c.policy))
 		if err != nil || got.ReservedBytes != c.want || got.Segments != c.segments || got.Unbounded {
@@ -88,8 +87,6 @@ func TestOf_KnownAnswers(t *testing.T) {
 	}
 }
 
-// A platform's constants serve where no broker is asked, so the same topic
-// without sizes differs between platforms.
 func TestDefaults_DifferByPlatform(t *testing.T) {
 	t.Parallel()
 	for platform, want := range map[reservation.Platform]int64{
@@ -106,7 +103,6 @@ func TestDefaults_DifferByPlatform(t *testing.T) {
 	}
 }
 
-// Unbounded is a state: no number may come out of -1.
 func TestOf_UnboundedIsNeverANumber(t *testing.T) {
 	t.Parallel()
 	for name, in := range map[string]reservation.Topic{
@@ -127,11 +123,11 @@ func TestOf_UnboundedIsNeverANumber(t *testing.T) {
 	}
 	compact, err := reservation.Of(reservation.Kafka, topic(1, 1, -1, gib, mib, "compact"))
 	if err != nil || compact.Unbounded || compact.ReservedBytes != gib {
-		t.Errorf("compact bounds itself: %+v, %v", compact, err)
+		t.Errorf("a compacted topic must reserve 1 GiB: %+v, %v", compact, err)
 	}
 }
 
-// Many write the largest number for "forever".
+// Users often set the maximum value to mean "forever".
 func TestOf_MoreThanKafkaCanCountIsNoLimit(t *testing.T) {
 	t.Parallel()
 	for want, in := range map[string]reservation.Topic{
@@ -148,7 +144,6 @@ func TestOf_MoreThanKafkaCanCountIsNoLimit(t *testing.T) {
 	}
 }
 
-// Input that would divide by zero or count backwards is named.
 func TestOf_RefusesWhatCannotBeCounted(t *testing.T) {
 	t.Parallel()
 	for want, in := range map[string]reservation.Topic{
@@ -164,11 +159,10 @@ func TestOf_RefusesWhatCannotBeCounted(t *testing.T) {
 		}
 	}
 	if _, err := reservation.Of(reservation.EventStreams, topic(1, 0, gib, gib, mib, "delete")); err != nil {
-		t.Errorf("replicas are not looked at where they do not count: %v", err)
+		t.Errorf("Event Streams must ignore the replication factor: %v", err)
 	}
 }
 
-// The reader of a plan must be able to check the number by hand.
 func TestString_IsTheFormulaWithItsNumbers(t *testing.T) {
 	t.Parallel()
 	deleted := topic(3, 2, gib, 512*mib, 10*mib, "delete")
@@ -185,7 +179,7 @@ func TestString_IsTheFormulaWithItsNumbers(t *testing.T) {
 	}
 }
 
-// genTopic draws settings of every size, not only round ones.
+// genTopic draws sizes of every order of magnitude.
 func genTopic(t *rapid.T) reservation.Topic {
 	size := func(name string, least, most int64) int64 {
 		return max(least, rapid.Int64Range(least, most).Draw(t, name)>>rapid.IntRange(0, 40).Draw(t, name+" shift"))
@@ -197,8 +191,6 @@ func genTopic(t *rapid.T) reservation.Topic {
 		size("retention", 0, 1<<45), size("segment", 1, math.MaxInt32), size("index", 4, math.MaxInt32), policy)
 }
 
-// Parts add up to the whole, nothing is negative, and more partitions or more
-// retention never reserve less.
 func TestOf_PartsSumToTheWholeAndGrowthIsMonotone(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -243,7 +235,6 @@ func TestOf_PartsSumToTheWholeAndGrowthIsMonotone(t *testing.T) {
 	})
 }
 
-// What a message says would fit must fit exactly: it does, and one more does not.
 func TestFit_TheMostThatFitsAndNoMore(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -273,7 +264,6 @@ func TestFit_TheMostThatFitsAndNoMore(t *testing.T) {
 	})
 }
 
-// A platform's name is written by people.
 func TestParsePlatform_NamesTheChoices(t *testing.T) {
 	t.Parallel()
 	for _, platform := range reservation.Platforms() {
@@ -283,7 +273,7 @@ func TestParsePlatform_NamesTheChoices(t *testing.T) {
 	}
 	if _, err := reservation.ParsePlatform("eventstreams"); err == nil ||
 		!strings.Contains(err.Error(), "\"event_streams\"") {
-		t.Errorf("a wrong name must list the right ones: %v", err)
+		t.Errorf("the error must list the valid platforms: %v", err)
 	}
 	if reservation.EventStreams.LimitPercent() != 90 || reservation.Kafka.LimitPercent() != 85 {
 		t.Error("limits: Event Streams 90 %, Kafka 85 %")

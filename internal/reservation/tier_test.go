@@ -16,7 +16,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// tier adds tiered settings to a topic; local "" leaves the key out.
+// tier enables tiered storage. An empty local omits local.retention.bytes.
 func tier(in reservation.Topic, local string) reservation.Topic {
 	more := topicconfig.Settings{"remote.storage.enable": "true"}
 	if local != "" {
@@ -32,10 +32,11 @@ func with(in reservation.Topic, key, value string) reservation.Topic {
 	return in
 }
 
-// Known answers, by hand: 4 GiB local in segments of 1 GiB are 5 segments, so
-// 4294967296 + 1073741824 + 2 × 10485760 × 5 = 5473566720; untiered, 100 GiB
-// are 101: 107374182400 + 1073741824 + 2118123520 = 110566047744. The remote tier holds
-// 107374182400 + 1073741824 = 108447924224 for each partition, once.
+// Expected sizes per partition, with segments of 1 GiB:
+//
+//	4 GiB local, 5 segments:         4294967296 + 1073741824 + 2 × 10485760 × 5   =   5473566720
+//	100 GiB untiered, 101 segments:  107374182400 + 1073741824 + 2118123520       = 110566047744
+//	remote tier, one copy:           107374182400 + 1073741824                    = 108447924224
 func TestOf_ATieredTopicChargesItsLocalTier(t *testing.T) {
 	t.Parallel()
 	const local, total, remote = 5473566720, 110566047744, 108447924224
@@ -50,16 +51,16 @@ func TestOf_ATieredTopicChargesItsLocalTier(t *testing.T) {
 		limit        string
 		want, remote int64
 	}{
-		"untiered":                       {big, false, byTotal, total, 0},
-		"untiered with a local limit":    {with(big, byLocal, fourGiB), false, byTotal, total, 0},
-		"tiered":                         {tiered, true, byLocal, local, remote},
-		"twelve partitions, two copies":  {tier(twelve, fourGiB), true, byLocal, 131365601280, 12 * remote},
-		"local follows the total":        {tier(big, "-2"), true, byTotal, total, remote},
-		"local is left out":              {tier(big, ""), true, byTotal, total, remote},
-		"copying is disabled":            {uncopied, true, byTotal, total, remote},
-		"compacted, so not tiered":       {with(tiered, "cleanup.policy", "compact,delete"), false, byTotal, total, 0},
-		"compacted flatly":               {with(tiered, "cleanup.policy", "compact"), false, "", gib, 0},
-		"nothing is kept but the active": {tier(big, "0"), true, byLocal, 1073741824 + 2*10485760, remote},
+		"untiered":                      {big, false, byTotal, total, 0},
+		"untiered with a local limit":   {with(big, byLocal, fourGiB), false, byTotal, total, 0},
+		"tiered":                        {tiered, true, byLocal, local, remote},
+		"twelve partitions, two copies": {tier(twelve, fourGiB), true, byLocal, 131365601280, 12 * remote},
+		"local follows the total":       {tier(big, "-2"), true, byTotal, total, remote},
+		"local is left out":             {tier(big, ""), true, byTotal, total, remote},
+		"copying is disabled":           {uncopied, true, byTotal, total, remote},
+		"compacted, so not tiered":      {with(tiered, "cleanup.policy", "compact,delete"), false, byTotal, total, 0},
+		"compact only":                  {with(tiered, "cleanup.policy", "compact"), false, "", gib, 0},
+		"active segment only":           {tier(big, "0"), true, byLocal, 1073741824 + 2*10485760, remote},
 	} {
 		got, err := reservation.Of(reservation.Kafka, c.in)
 		remote, bounded := got.Remote.Bounded()
@@ -71,7 +72,7 @@ func TestOf_ATieredTopicChargesItsLocalTier(t *testing.T) {
 	for _, platform := range []reservation.Platform{reservation.EventStreams, reservation.MSKExpress} {
 		got, err := reservation.Of(platform, tier(big, "4294967296"))
 		if err != nil || got.Tiered || got.PerPartitionBytes != total || platform.Tiers() {
-			t.Errorf("%s has no tiers: %+v, %v", platform, got, err)
+			t.Errorf("%s must ignore tiered storage: %+v, %v", platform, got, err)
 		}
 	}
 	if got, err := reservation.Of(reservation.MSK, tier(twelve, "4294967296")); err != nil ||
@@ -80,7 +81,6 @@ func TestOf_ATieredTopicChargesItsLocalTier(t *testing.T) {
 	}
 }
 
-// Each tier is bounded or not by itself.
 func TestOf_EachTierHasItsOwnBound(t *testing.T) {
 	t.Parallel()
 	const byTotal, byLocal, fourGiB = topicconfig.RetentionBytes, topicconfig.LocalRetentionBytes, "4294967296"
@@ -106,8 +106,8 @@ func TestOf_EachTierHasItsOwnBound(t *testing.T) {
 			tier(kept, "-2"), false, false, "",
 			"no size limit: an empty cleanup.policy deletes nothing; remote tier without a size limit",
 		},
-		"but local copies are": {tier(kept, fourGiB), true, false, byLocal, "local.retention.bytes 4294967296"},
-		"both, and it can be shown": {
+		"only local data is deleted": {tier(kept, fourGiB), true, false, byLocal, "local.retention.bytes 4294967296"},
+		"both tiers are bounded": {
 			tier(topic(12, 2, 100*gib, gib, 10*mib, "delete"), fourGiB), true, true, byLocal,
 			"12 partitions × 2 replicas × (local.retention.bytes 4294967296 + segment.bytes 1073741824 + " +
 				"2 × segment.index.bytes 10485760 × 5 segments) = 131365601280 bytes (122.3 GiB); " +
@@ -122,7 +122,6 @@ func TestOf_EachTierHasItsOwnBound(t *testing.T) {
 	}
 }
 
-// What cannot be counted is named, in either tier.
 func TestOf_RefusesTiersThatCannotBeCounted(t *testing.T) {
 	t.Parallel()
 	huge, err := reservation.Of(reservation.Kafka, tier(topic(4, 1, 1<<62, gib, mib, "delete"), "1"))
@@ -140,7 +139,6 @@ func TestOf_RefusesTiersThatCannotBeCounted(t *testing.T) {
 	}
 }
 
-// Tiering alone changes nothing, and a local limit below the total only frees.
 func TestOf_ALocalLimitNeverReservesMore(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -166,11 +164,10 @@ func TestOf_ALocalLimitNeverReservesMore(t *testing.T) {
 	})
 }
 
-// What is offered is the key that limits the topic, and just fits.
 func TestFitRetention_NamesTheKeyThatLimits(t *testing.T) {
 	t.Parallel()
 	base := topic(1, 1, 100*gib, gib, 10*mib, "delete")
-	// 4 GiB local take 5473566720, and one byte more is still the same number of segments.
+	// This is exactly the reservation of 4 GiB of local retention.
 	budget := big.NewInt(5473566720)
 	const byTotal, byLocal, fourGiB = topicconfig.RetentionBytes, topicconfig.LocalRetentionBytes, 4294967296
 	const kafka, msk = reservation.Kafka, reservation.MSK
@@ -184,19 +181,19 @@ func TestFitRetention_NamesTheKeyThatLimits(t *testing.T) {
 		bytes    int64
 		ok       bool
 	}{
-		"untiered":                           {kafka, base, byTotal, fourGiB, true},
-		"local":                              {kafka, tier(base, "53687091200"), byLocal, fourGiB, true},
-		"follows the total":                  {kafka, tier(base, "-2"), byLocal, fourGiB, true},
-		"local without a total":              {kafka, tier(with(base, byTotal, "-1"), "-1"), byLocal, fourGiB, true},
-		"never above the total":              {kafka, small("1000"), byLocal, 1000, true},
-		"below it on MSK":                    {msk, small("1000"), byLocal, 999, true},
-		"nothing is below no bytes":          {msk, small("0"), byLocal, 0, false},
-		"copying is disabled":                {kafka, tier(uncopied, "-2"), byTotal, fourGiB, true},
-		"both would have to change":          {kafka, tier(uncopied, "107374182400"), byTotal, 0, false},
-		"deletes nothing but local data":     {kafka, tier(endless, "-2"), byLocal, fourGiB, true},
-		"no key limits what deletes nothing": {kafka, endless, "", 0, false},
-		"no key limits what is compacted":    {kafka, with(tier(base, "5"), "cleanup.policy", "compact"), "", 0, false},
-		"no tiers":                           {reservation.EventStreams, tier(base, "5"), byTotal, fourGiB, true},
+		"untiered":                       {kafka, base, byTotal, fourGiB, true},
+		"local":                          {kafka, tier(base, "53687091200"), byLocal, fourGiB, true},
+		"follows the total":              {kafka, tier(base, "-2"), byLocal, fourGiB, true},
+		"local without a total":          {kafka, tier(with(base, byTotal, "-1"), "-1"), byLocal, fourGiB, true},
+		"never above the total":          {kafka, small("1000"), byLocal, 1000, true},
+		"below it on MSK":                {msk, small("1000"), byLocal, 999, true},
+		"total of 0 on MSK":              {msk, small("0"), byLocal, 0, false},
+		"copying is disabled":            {kafka, tier(uncopied, "-2"), byTotal, fourGiB, true},
+		"both would have to change":      {kafka, tier(uncopied, "107374182400"), byTotal, 0, false},
+		"deletes nothing but local data": {kafka, tier(endless, "-2"), byLocal, fourGiB, true},
+		"empty policy":                   {kafka, endless, "", 0, false},
+		"compacted":                      {kafka, with(tier(base, "5"), "cleanup.policy", "compact"), "", 0, false},
+		"unsupported platform":           {reservation.EventStreams, tier(base, "5"), byTotal, fourGiB, true},
 	} {
 		key, bytes, ok := reservation.FitRetention(c.platform, c.in, withinBudget(c.platform, c.in, budget))
 		if key != c.key || bytes != c.bytes || ok != c.ok {
@@ -205,7 +202,6 @@ func TestFitRetention_NamesTheKeyThatLimits(t *testing.T) {
 	}
 }
 
-// Unbounded is above every number, in any order.
 func TestMax_UnboundedIsAboveEveryNumber(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {

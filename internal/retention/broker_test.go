@@ -12,10 +12,10 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// broker does every round of a broker, millisecond by millisecond, for a scenario that begins at 0.
+// broker simulates a scenario that starts at 0, one millisecond at a time.
 type broker struct {
 	retention.Scenario
-	checks, copies, expiries int64 // the first of each kind of round
+	checks, copies, expiries int64 // the first run of each periodic task
 	segments                 []*logSegment
 }
 
@@ -24,7 +24,7 @@ type logSegment struct {
 	copied, leftBroker, leftRemote bool
 }
 
-// over says that a segment is past a limit of time or size.
+// over reports whether segment i has expired by time or by size.
 func (b *broker) over(i int, now int64, age, size retention.Limit) bool {
 	behind := int64(0)
 	for _, s := range b.segments[i+1:] {
@@ -35,7 +35,7 @@ func (b *broker) over(i int, now int64, age, size retention.Limit) bool {
 	return timed && now-b.segments[i].newest > ms || sized && behind >= bytes
 }
 
-// check deletes on the broker's disk, from the oldest segment to the first one that stays.
+// check deletes local segments, oldest first, until it finds one that must stay.
 func (b *broker) check(now int64, tiered bool) {
 	for i := 0; i < len(b.segments) && b.segments[i].bytes > 0; i++ {
 		s, active := b.segments[i], i == len(b.segments)-1
@@ -60,7 +60,7 @@ func (b *broker) check(now int64, tiered bool) {
 	}
 }
 
-// firstDeleted is when the first message is deleted; Never, if not up to a moment.
+// firstDeleted returns when the first record is deleted, or Never if it still exists at until.
 func (b *broker) firstDeleted(until int64) int64 {
 	b.segments = []*logSegment{{}}
 	for now := int64(0); now < until; now++ {
@@ -103,7 +103,7 @@ func (b *broker) append(now, bytes int64) {
 	active.bytes, active.newest = active.bytes+bytes, now
 }
 
-// Whenever a broker does its rounds, it deletes the first message between the two runs.
+// The simulated deletion must be within the forecast window, regardless of when the periodic tasks start.
 func TestForecast_TheFirstMessageIsDeletedBetweenTheRuns(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -140,7 +140,7 @@ func TestForecast_TheFirstMessageIsDeletedBetweenTheRuns(t *testing.T) {
 		b.checks = rapid.Int64Range(0, b.CheckMs-1).Draw(t, "first check")
 		b.copies = rapid.Int64Range(0, b.TaskMs-1).Draw(t, "first copy")
 		b.expiries = rapid.Int64Range(0, b.TaskMs-1).Draw(t, "first expiry")
-		// A rate is even, and messages come once a millisecond: what depends on the very last ones may be either way.
+		// The forecast assumes a continuous rate, but the simulation writes once per millisecond.
 		const slack = 2
 		got, earliest, latest := b.firstDeleted(5000), int64(retention.Never), int64(0)
 		for _, stop := range []int64{b.Stop - slack, b.Stop, b.Stop + slack} {

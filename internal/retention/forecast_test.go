@@ -39,8 +39,8 @@ func tiered(t *testing.T, pairs ...string) retention.Rules {
 	return rules(t, append([]string{"remote.storage.enable", "true"}, pairs...)...)
 }
 
-// walkThrough is the case of Amazon MSK's page "Tiered storage", T0 to T3: five days in all, two of them on the
-// brokers, and tiered storage is switched on at noon, when one segment is closed and the next one is being written.
+// walkThrough is the example (T0 to T3) on Amazon MSK's page "Tiered storage": 5 days of total retention and 2 days of
+// local retention. Tiered storage is enabled at noon, with one rolled segment and the active one.
 func walkThrough(t *testing.T) retention.Scenario {
 	t.Helper()
 	return retention.Scenario{
@@ -65,7 +65,7 @@ func TestForecast_TieredStorageSwitchedOnForATopicWithData(t *testing.T) {
 	}
 }
 
-// From 3.7 on a check closes the idle last segment, which then goes its way. Before, it stayed for ever (KAFKA-15047).
+// From Kafka 3.7, a retention check rolls an idle active segment. Earlier versions keep it forever (KAFKA-15047).
 func TestForecast_AnIdleTieredSegment(t *testing.T) {
 	t.Parallel()
 	s := walkThrough(t)
@@ -80,7 +80,6 @@ func TestForecast_AnIdleTieredSegment(t *testing.T) {
 	}
 }
 
-// Without a rate, the first message goes between the moments of a busy partition and of an idle one.
 func TestForecast_BothEndsOfAnUnknownRate(t *testing.T) {
 	t.Parallel()
 	for _, tt := range []struct {
@@ -99,7 +98,7 @@ func TestForecast_BothEndsOfAnUnknownRate(t *testing.T) {
 	}
 }
 
-// A lag (KIP-1241) delays the copy; nothing leaves the brokers before it is copied.
+// A copy lag (KIP-1241) also delays the local deletion.
 func TestForecast_CopyLag(t *testing.T) {
 	t.Parallel()
 	s := walkThrough(t)
@@ -112,8 +111,9 @@ func TestForecast_CopyLag(t *testing.T) {
 	}
 }
 
-// The peaks by hand: size limit + segment + what is written in a check and until the files are gone (300 s and 60 s);
-// or the rate times retention, time to close, check and files.
+// With size-based retention, the peak is the limit plus one segment plus the data written during the check interval
+// (300 s) and the file deletion delay (60 s). With time-based retention, it is the rate times the sum of the retention,
+// the time to roll and those two delays.
 func TestForecast_Peaks(t *testing.T) {
 	t.Parallel()
 	for _, tt := range []struct {
@@ -144,8 +144,8 @@ func apsara(t *testing.T, rate, stop, percent int64) retention.Scenario {
 	}
 }
 
-// The vendor's rules by hand: full after 1 GiB / rate; then three days; then the next 04:00, here of UTC. The greatest
-// age is that of a segment that just misses the run.
+// A segment rolls after 1 GiB, expires three days later, and is deleted at the next 04:00. The maximum age is that of a
+// segment that just misses the daily cleanup.
 func TestForecast_ApsaraMQ(t *testing.T) {
 	t.Parallel()
 	for _, tt := range []struct {
@@ -181,7 +181,7 @@ func TestReadRules_CompactedTopic(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 	if got := rules(t, "cleanup.policy", "compact,delete", "max.compaction.lag.ms", "3600000").SegmentMs; got != hour {
-		t.Errorf("segments close after %d ms, want an hour", got)
+		t.Errorf("segments roll after %d ms, want an hour", got)
 	}
 }
 

@@ -20,8 +20,9 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// parse reads "tiered local.retention.ms=5 -> retention.ms=6 consent": a topic's own
-// settings now, if it is there, and as planned. Words without a dot stand for more.
+// parse builds a change from a string such as "tiered local.retention.ms=5 -> retention.ms=6 consent". The optional
+// part before the arrow has the current overrides, and the rest the planned ones. Words without a period are
+// shorthands.
 func parse(text string) topicconfig.TieredChange {
 	c := topicconfig.TieredChange{Topic: "orders", Own: map[string]bool{}, After: topicconfig.KafkaDefaults()}
 	set := func(key, value string) { c.Own[key], c.After[key] = true, value }
@@ -36,7 +37,7 @@ func parse(text string) topicconfig.TieredChange {
 		case "stopped":
 			set("remote.storage.enable", "true")
 			set("remote.log.copy.disable", "true")
-		case "msk": // the least settings that Amazon MSK tiers: 48 MiB, 10 minutes, 3 days
+		case "msk": // Amazon MSK's minimums for tiered topics: 48 MiB, 10 minutes, 3 days
 			set("remote.storage.enable", "true")
 			set("segment.bytes", "50331648")
 			set("segment.ms", "600000")
@@ -62,7 +63,7 @@ func parse(text string) topicconfig.TieredChange {
 	return c
 }
 
-// cluster reads "msk 4.1" or "3.9 zk": a cluster that tiers.
+// cluster builds a cluster with tiered storage from a string such as "msk 4.1" or "3.9 zk".
 func cluster(text string) topicconfig.Tiering {
 	version, zooKeeper := strings.CutSuffix(text, " zk")
 	version, msk := strings.CutPrefix(version, "msk")
@@ -73,11 +74,10 @@ func cluster(text string) topicconfig.Tiering {
 	return topicconfig.Tiering{Version: v, ZooKeeper: zooKeeper, MSK: msk, System: topicconfig.SupportOn}
 }
 
-// side is a rule on both sides of its boundary: a cluster, a change that breaks the rule,
-// and one that just keeps it.
+// side tests a rule at its boundary, with one change that violates it and one that just satisfies it.
 type side struct{ on, breaks, keeps string }
 
-// facts are typed off the sources that the rules name.
+// facts takes its values from the sources that the rules cite.
 var facts = []struct {
 	title string
 	sides []side
@@ -149,7 +149,7 @@ var facts = []struct {
 		{"", "tiered local.retention.bytes=0 remote.copy.lag.bytes=1", "tiered remote.copy.lag.bytes=1"},
 	}},
 
-	// KIP-950 came with 3.9; Amazon MSK has a way of its own before.
+	// Kafka supports disabling from 3.9 (KIP-950). Amazon MSK also does in earlier versions.
 	{"Disabling tiered storage deletes remote data", []side{
 		{"", "tiered local.retention.ms=86400000 -> flush.ms=5", "tiered -> tiered"},
 		{"4.1", "tiered -> remote.log.delete.on.disable=false", "flush.ms=5 -> flush.ms=6"},
@@ -209,7 +209,7 @@ var facts = []struct {
 	{"max.message.bytes exceeds the segment size", []side{
 		{"", "segment.bytes=1048576 max.message.bytes=1048589", "segment.bytes=1048576"},
 	}},
-	// 1 MiB holds 87381 entries; 87380 of them, each for 4097 bytes, are 357995860.
+	// A 1 MiB index has 87381 entries. The 87380 usable ones cover 4097 bytes each, or 357995860 in total.
 	{"Full index rolls segments early", []side{
 		{
 			"", "segment.index.bytes=1048576 segment.bytes=715991721",
@@ -218,7 +218,6 @@ var facts = []struct {
 	}},
 }
 
-// Every rule speaks on one side of its boundary and not on the other.
 func TestMessages_OfEveryRule(t *testing.T) {
 	t.Parallel()
 	var messages []problem.Problem
@@ -241,7 +240,7 @@ func TestMessages_OfEveryRule(t *testing.T) {
 		tiering := topicconfig.Tiering{System: system}
 		add(&messages, shown, tiering.Check(parse("tiered"))[0])
 		if problems := tiering.Check(parse("flush.ms=5")); len(problems) != 0 {
-			t.Errorf("a topic without tiers needs no tiered storage: %+v", problems)
+			t.Errorf("an untiered topic must not require tiered storage: %+v", problems)
 		}
 	}
 	kafkatest.Messages(t, "Topic settings and tiered storage", messages)
@@ -249,7 +248,7 @@ func TestMessages_OfEveryRule(t *testing.T) {
 
 var values = regexp.MustCompile(` \([^()]*\)|\.(ms|bytes)|longer|larger|[-0-9]+( (d|h|min|s|ms|[KMG]iB))*`)
 
-// add keeps a problem unless one that differs in values only is there already.
+// add appends a problem unless it differs from an earlier one only in its values.
 func add(messages *[]problem.Problem, shown map[string]bool, p problem.Problem) {
 	if text := fmt.Sprint(p.Severity, p.Title, values.ReplaceAllString(p.Detail, "")); !shown[text] {
 		shown[text] = true
@@ -257,8 +256,7 @@ func add(messages *[]problem.Problem, shown map[string]bool, p problem.Problem) 
 	}
 }
 
-// A rule that needs an unknown value is not checked, and one about nothing that changes
-// neither. The problem is at what changes.
+// Rules are skipped if they need an unknown value or involve no changed setting. Problems point at the changed setting.
 func TestCheck_UnknownAndUnchangedValues(t *testing.T) {
 	t.Parallel()
 	const broken = "tiered cleanup.policy=compact local.retention.ms=5 retention.ms=4 " +
@@ -274,7 +272,7 @@ func TestCheck_UnknownAndUnchangedValues(t *testing.T) {
 	} {
 		var at []string
 		for _, p := range cluster("4.4").Check(parse(broken + more)) {
-			at = append(at, p.At) // where there are errors, advice waits
+			at = append(at, p.At) // errors suppress advice
 		}
 		if got := strings.Join(at, " "); got != want {
 			t.Errorf("%s: at %q, want %q", more, got, want)
@@ -288,7 +286,6 @@ func TestCheck_UnknownAndUnchangedValues(t *testing.T) {
 	}
 }
 
-// Who cannot change when segments close needs no advice about it.
 func TestCheck_SilentWhereSegmentsAreTheServices(t *testing.T) {
 	t.Parallel()
 	rules := topicconfig.ApsaraMQRules()
@@ -298,13 +295,13 @@ func TestCheck_SilentWhereSegmentsAreTheServices(t *testing.T) {
 	}
 }
 
-// drawn are tiered settings as numbers, so that the oracle needs no parser.
+// drawn has tiered storage settings as numbers, so that the oracle needs no parser.
 type drawn struct {
 	tiered, stopped                          bool
 	totalMs, localMs, totalBytes, localBytes int64
 }
 
-// draw draws settings that are near each other more often than not.
+// draw favors values that are close to each other.
 func draw(t *rapid.T) drawn {
 	near := []int64{0, 1, 2, 999, 1000, 1001, 259199999, 259200000, 604800000, math.MaxInt64}
 	total := rapid.SampledFrom(append([]int64{-1, -1, -1}, near...))
@@ -322,8 +319,7 @@ func (d drawn) String() string {
 		d.tiered, d.stopped, d.totalMs, d.localMs, d.totalBytes, d.localBytes)
 }
 
-// kafkaTakes is Kafka's rule written a second time, as its validation walks (LogConfig.java,
-// Apache Kafka 4.4, without the copy lag).
+// kafkaTakes is an independent oracle for the validation in LogConfig.java (Apache Kafka 4.4), except the copy lag.
 func (d drawn) kafkaTakes() bool {
 	if !d.tiered {
 		return true
@@ -340,7 +336,6 @@ func (d drawn) kafkaTakes() bool {
 	return true
 }
 
-// What Kafka refuses is refused, and nothing else.
 func TestCheck_RefusesLocalRetentionExactlyWhereKafkaDoes(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -354,7 +349,7 @@ func TestCheck_RefusesLocalRetentionExactlyWhereKafkaDoes(t *testing.T) {
 
 var offer = regexp.MustCompile(`Set [a-z.]+ to (?:at least |at most )?(-?[a-z0-9]+)`)
 
-// choices are values on both sides of what the rules ask for.
+// choices has values on both sides of each rule's boundary.
 var choices = map[string]string{
 	"retention.ms":                   "-1 0 1 999 1000 259199999 259200000 604800000 9223372036854775807",
 	"local.retention.ms":             "-2 -1 0 1 999 1000 299999 300000 259200000 604800000 9223372036854775807",
@@ -371,7 +366,7 @@ var choices = map[string]string{
 	"rate":                           "1 1000 1048576 9223372036854775807",
 }
 
-// A value that a message offers cures it and breaks no other rule.
+// A suggested value must fix its problem without causing a new error.
 func TestCheck_OfferedValuesWork(t *testing.T) {
 	t.Parallel()
 	eventStreams, express := topicconfig.EventStreamsRules(), topicconfig.MSKExpressRules()
@@ -388,7 +383,7 @@ func TestCheck_OfferedValuesWork(t *testing.T) {
 		service := rapid.SampledFrom([]*topicconfig.Rules{nil, nil, &eventStreams, &express}).Draw(t, "service")
 		if !tiering.MSK && service != nil {
 			tiering.Service = service
-			change += " remote.storage.enable=false" // services tier by themselves
+			change += " remote.storage.enable=false" // these services have no tiered storage settings
 		}
 		problems := tiering.Check(parse(change))
 		for _, p := range problems {
@@ -399,12 +394,12 @@ func TestCheck_OfferedValuesWork(t *testing.T) {
 			for _, q := range tiering.Check(parse(change + " " + p.At + "=" + offered[1])) {
 				same := func(old problem.Problem) bool { return old.Title == q.Title && old.At == q.At }
 				if same(p) || q.Severity == problem.Error && !slices.ContainsFunc(problems, same) {
-					t.Fatalf("%s\n%+v\nwith the offered value: %+v", change, p, q)
+					t.Fatalf("%s\n%+v\nwith the suggested value: %+v", change, p, q)
 				}
 			}
 			if tiering.Service != nil &&
 				(!tiering.Service.Allows(p.At) || tiering.Service.Check(p.At, offered[1]) != nil) {
-				t.Fatalf("%+v: the service does not take the offered value", p)
+				t.Fatalf("%+v: the service rejects the suggested value", p)
 			}
 		}
 	})

@@ -10,7 +10,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Names as Topic.java of Apache Kafka 4.4 has them.
+// The cases follow Topic.java, Apache Kafka 4.4.
 func TestCheckName_TakesWhatKafkaTakes(t *testing.T) {
 	t.Parallel()
 	longest := strings.Repeat("x", 249)
@@ -32,11 +32,10 @@ func TestCheckName_TakesWhatKafkaTakes(t *testing.T) {
 func TestIsInternal(t *testing.T) {
 	t.Parallel()
 	if !topicconfig.IsInternal("__remote_log_metadata") || topicconfig.IsInternal("__mine") {
-		t.Error("Kafka's own topics are internal, and none that merely look like it")
+		t.Error("only Kafka's own topics are internal, not every name that starts with __")
 	}
 }
 
-// A wild suggestion sends people the wrong way, so only a near one is made.
 func TestNearest_OnlyWhatIsReallyNear(t *testing.T) {
 	t.Parallel()
 	keys := topicconfig.KafkaDefaults().Keys()
@@ -60,8 +59,6 @@ func TestNearest_OnlyWhatIsReallyNear(t *testing.T) {
 	}
 }
 
-// People and brokers write versions in many ways; only two numbers count. One that is not
-// known is neither old nor new.
 func TestVersion(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]topicconfig.Version{

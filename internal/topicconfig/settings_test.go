@@ -15,9 +15,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Values that no Kafka takes are refused with what would be right, and the values beside
-// them pass. The limits are those of LogConfig.java and CompressionType.java of Apache
-// Kafka 4.4, typed off by hand.
+// The boundaries come from LogConfig.java and CompressionType.java, Apache Kafka 4.4.
 func TestValidate_RefusesWhatNoKafkaTakesAndNothingElse(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ key, allowed, refused, want string }{
@@ -79,7 +77,6 @@ func TestValidate_RefusesWhatNoKafkaTakesAndNothingElse(t *testing.T) {
 	}
 }
 
-// Kafka's own defaults pass, and are in normal form.
 func TestKafkaDefaults(t *testing.T) {
 	t.Parallel()
 	defaults := topicconfig.KafkaDefaults()
@@ -93,7 +90,6 @@ func TestKafkaDefaults(t *testing.T) {
 	}
 }
 
-// A plan must not show a change where only the spelling differs.
 func TestEqual_ByMeaningHoweverWritten(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -124,7 +120,6 @@ func TestEqual_ByMeaningHoweverWritten(t *testing.T) {
 	}
 }
 
-// Normalizing twice changes nothing, or equality would depend on how often it ran.
 func TestNormalize_IsStable(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -135,7 +130,7 @@ func TestNormalize_IsStable(t *testing.T) {
 		).Draw(t, "text")
 		once, err := topicconfig.Normalize(spec.Key, text)
 		if err != nil {
-			t.Skip("not of the type")
+			t.Skip("the value is invalid for the type")
 		}
 		twice, err := topicconfig.Normalize(spec.Key, once)
 		if err != nil || once != twice || !topicconfig.Equal(spec.Key, text, once) {
@@ -144,7 +139,6 @@ func TestNormalize_IsStable(t *testing.T) {
 	})
 }
 
-// Only real differences are sent to the broker.
 func TestDiff_HoldsRealDifferencesOnly(t *testing.T) {
 	t.Parallel()
 	from := topicconfig.Settings{"retention.ms": "1000", "segment.ms": "20000", "min.cleanable.dirty.ratio": "0.5"}
@@ -158,7 +152,6 @@ func TestDiff_HoldsRealDifferencesOnly(t *testing.T) {
 	}
 }
 
-// A cluster's own type for a key is what its values are read as.
 func TestCheckAs_ReadsAsTheClusterDeclares(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
@@ -174,7 +167,7 @@ func TestCheckAs_ReadsAsTheClusterDeclares(t *testing.T) {
 			t.Errorf("%q: %v", c.right, err)
 		}
 		if err := topicconfig.CheckAs(c.as, "vendor.key", c.wrong); err == nil || err.Key != "vendor.key" {
-			t.Errorf("%q is taken", c.wrong)
+			t.Errorf("%q is accepted", c.wrong)
 		}
 		same, other := topicconfig.EqualAs(c.as, "k", c.right, c.same), topicconfig.EqualAs(c.as, "k", c.right, c.wrong)
 		if !same || other {
@@ -183,9 +176,8 @@ func TestCheckAs_ReadsAsTheClusterDeclares(t *testing.T) {
 	}
 }
 
-// Services take less than Kafka. Ranges: the FAQ of IBM Event Streams, in binary units; 5
-// minutes are 300000 ms, 30 days 2592000000 ms. Express brokers: MSK Developer Guide, read
-// and write configurations; 7 days are 604800000 ms.
+// The ranges come from the IBM Event Streams FAQ (in binary units) and the MSK Developer Guide, read and write
+// configurations. 300000 ms is 5 minutes, 604800000 ms is 7 days, and 2592000000 ms is 30 days.
 func TestRules_KeysAndRanges(t *testing.T) {
 	t.Parallel()
 	eventStreams, express := topicconfig.EventStreamsRules(), topicconfig.MSKExpressRules()
@@ -226,22 +218,21 @@ func TestRules_KeysAndRanges(t *testing.T) {
 			t.Errorf("%s = %s is refused: %v", c.key, c.allowed, err)
 		}
 		if c.rules.Check(c.key, c.refused) == nil {
-			t.Errorf("%s = %s is taken", c.key, c.refused)
+			t.Errorf("%s = %s is accepted", c.key, c.refused)
 		}
 	}
 	for n, want := range map[int64]string{
 		102399: "102399 false", 102400: "102400 true", 1 << 50: "2199023255552 true",
 	} {
 		if fit, ok := eventStreams.Fit("retention.bytes", n); fmt.Sprint(fit, ok) != want {
-			t.Errorf("of %d fits %d, %v, want %s", n, fit, ok, want)
+			t.Errorf("Fit(%d) = %d, %v; want %s", n, fit, ok, want)
 		}
 	}
 	if _, ok := express.Fit("local.retention.bytes", 12345); ok {
-		t.Error("what is not allowed fits nothing")
+		t.Error("Fit succeeded for a setting that is not allowed")
 	}
 }
 
-// A broker that sets only hours must not be taken for one that sets nothing.
 func TestFromBroker_TranslatesNamesAndUnits(t *testing.T) {
 	t.Parallel()
 	got := topicconfig.FromBroker(map[string]string{
@@ -259,7 +250,7 @@ func TestFromBroker_TranslatesNamesAndUnits(t *testing.T) {
 		{"log.retention.hours", "-5", "retention.ms", "-1"},
 		{"log.retention.hours", "a week", "retention.ms", ""},
 		{"message.max.bytes", "5", "max.message.bytes", "5"},
-		{"min.insync.replicas", "1", "", ""}, // shared by topics
+		{"min.insync.replicas", "1", "", ""}, // the same name on topics
 		{"num.partitions", "1", "", ""},
 	} {
 		if key, value, ok := topicconfig.TopicKey(c[0], c[1]); key != c[2] || value != c[3] || ok != (c[2] != "") {

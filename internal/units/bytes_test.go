@@ -14,8 +14,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// Libraries read "10GB" in two ways, so the accepted spellings and their exact
-// values are the contract.
 func TestParseBytes_WholeBytesAndIECUnits(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]int64{
@@ -32,8 +30,6 @@ func TestParseBytes_WholeBytesAndIECUnits(t *testing.T) {
 	}
 }
 
-// A refused text must say what to write instead: that is the whole point of
-// refusing GB.
 func TestParseBytes_RefusesWithAHint(t *testing.T) {
 	t.Parallel()
 	for text, hint := range map[string]string{
@@ -45,7 +41,7 @@ func TestParseBytes_RefusesWithAHint(t *testing.T) {
 	} {
 		got, err := units.ParseBytes(text)
 		if err == nil {
-			t.Errorf("ParseBytes(%q) = %d; want a refusal", text, got)
+			t.Errorf("ParseBytes(%q) = %d; want an error", text, got)
 			continue
 		}
 		if !strings.Contains(err.Error(), hint) {
@@ -54,7 +50,6 @@ func TestParseBytes_RefusesWithAHint(t *testing.T) {
 	}
 }
 
-// The text must be exact: three decimals at most, else a smaller unit.
 func TestFormatBytes_LargestExactUnit(t *testing.T) {
 	t.Parallel()
 	for n, want := range map[int64]string{
@@ -68,7 +63,6 @@ func TestFormatBytes_LargestExactUnit(t *testing.T) {
 	}
 }
 
-// Round trip: a number printed and read back is the same number, for every number.
 func TestFormatBytes_ParsesBackToTheSameNumber(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -80,8 +74,7 @@ func TestFormatBytes_ParsesBackToTheSameNumber(t *testing.T) {
 	})
 }
 
-// People compare the readable number with a limit: rounding up would show 90.0
-// where 89.95 is the truth.
+// Rounding up would show 89.95 as 90.0, which misleads when it is compared with a limit.
 func TestReadable_CutsAndNeverRoundsUp(t *testing.T) {
 	t.Parallel()
 	for n, want := range map[int64]string{
@@ -100,8 +93,7 @@ func TestReadable_CutsAndNeverRoundsUp(t *testing.T) {
 	}
 }
 
-// A parser of user text may refuse, but never panic, and never return a
-// negative number.
+// ParseBytes must never panic or return a negative number.
 func FuzzParseBytes(f *testing.F) {
 	for _, seed := range []string{"", "1", "10GiB", "1.5 TiB", "-1", "99999999999999999999EiB", "1e9", "½GiB"} {
 		f.Add(seed)
@@ -112,7 +104,7 @@ func FuzzParseBytes(f *testing.F) {
 			t.Fatalf("ParseBytes(%q) = %d", text, n)
 		}
 		if err != nil && err.Error() == "" {
-			t.Fatalf("ParseBytes(%q): an error without words", text)
+			t.Fatalf("ParseBytes(%q): empty error message", text)
 		}
 	})
 }

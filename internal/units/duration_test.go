@@ -12,8 +12,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// A reader compares two settings by their readable form, so nothing may be lost in
-// it: every part that is not zero is told.
 func TestReadableMs_TellsEveryPart(t *testing.T) {
 	t.Parallel()
 	for ms, want := range map[int64]string{
@@ -35,7 +33,6 @@ func TestReadableMs_TellsEveryPart(t *testing.T) {
 	}
 }
 
-// What a configuration says in days has to be the number that Kafka counts in.
 func TestParseMs_ReadsWhatPeopleWrite(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]int64{
@@ -56,7 +53,6 @@ func TestParseMs_ReadsWhatPeopleWrite(t *testing.T) {
 	}
 }
 
-// Both directions are exact: what is printed is read back to the same number.
 func TestParseMs_ReadsBackWhatIsPrinted(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
@@ -67,7 +63,7 @@ func TestParseMs_ReadsBackWhatIsPrinted(t *testing.T) {
 	})
 }
 
-// No text brings the parser down, and what it takes is never negative.
+// ParseMs must never panic or return a negative number.
 func FuzzParseMs(f *testing.F) {
 	for _, seed := range []string{"7d", "1 d 12 h", "", "9223372036854775807ms", "1d1d1d"} {
 		f.Add(seed)

@@ -25,7 +25,7 @@ func TestDemo(t *testing.T) {
 	} {
 		_, after, found := strings.Cut(rest, want)
 		if !found {
-			t.Fatalf("%q is missing, or not in its place:\n%s", want, out.String())
+			t.Fatalf("%q is missing or out of order:\n%s", want, out.String())
 		}
 		rest = after
 	}

@@ -19,7 +19,7 @@ func TestCommittedFiguresAreDrawnByThisCommand(t *testing.T) {
 	}
 	for name, svg := range drawn {
 		if committed, err := os.ReadFile(folder + name); err != nil || string(committed) != svg {
-			t.Errorf("%s is old: run make figures (%v)", name, err)
+			t.Errorf("%s is out of date: run make figures (%v)", name, err)
 		}
 	}
 }
