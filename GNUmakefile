@@ -59,7 +59,7 @@ test:
 # The race detector, where calls share state. By GOFLAGS it is also in the provider that the tests build for Terraform.
 test-race: export GOFLAGS := $(shell go env GOFLAGS) -race
 test-race: export GORACE := halt_on_error=1 atexit_sleep_ms=0
-test-race: tests := Server|Requests|TopicList|Quota_Refuses|StorageLimit_Counts|Access_(Grants|Moves|Reports)|Validation|Docs_AccessModule
+test-race: tests := Server|Requests|TopicList|StorageLimit_(Rejects|Counts)|Access_(Grants|Moves|Reports)|Validation|Docs_AccessModule
 test-race:
 	@.ci/test -tags= ./internal/kafka
 	@.ci/terraform any .ci/test -tags= -run '^Test($(tests))' ./internal/provider
@@ -69,7 +69,7 @@ test-versions: test-oldest test-newest test-tofu test-tofu-1.11 test-kafka-2.4.1
 
 test-oldest test-newest: tests := -skip '^TestDocs|^TestConnection'
 test-tofu test-tofu-1.11: tests := \
-	-run '^TestFunction|^TestReservedStorage|^TestImport|^TestQuota_RefusesOnlyGrowth|_Lifecycle$$'
+	-run '^TestFunction|^TestReservedStorage|^TestImport|^TestStorageLimit_RejectsOnlyGrowth|_Lifecycle$$'
 
 test-oldest test-newest test-tofu test-tofu-1.11: test-%:
 	@.ci/terraform $* .ci/test -tags= $(tests) ./internal/provider

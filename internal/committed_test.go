@@ -17,7 +17,7 @@ import (
 var forbidden = regexp.MustCompile(`(^|[^\w./-])/(w[o]rk|r[o]ot|h[o]me|U[s]ers)(/|\b[^\w.-]|$)|` +
 	`proxy\.g[o]lang\.org|sum\.g[o]lang\.org|repo1?\.maven\.|registry\.(n[p]mjs|yarnpkg)|pypi\.o[r]g|crates\.i[o]`)
 
-func TestCommittedText(t *testing.T) {
+func TestRepository_HasNoLocalPathsOrRegistryHosts(t *testing.T) {
 	t.Parallel()
 
 	names := strings.Fields(run(t, "git", "ls-files", "--cached", "--others", "--exclude-standard"))

@@ -34,14 +34,14 @@ var reserved = map[string][]string{
 	"github.com/hashicorp/terraform-plugin-": {"tfvalue", "functions", "providerconfig", "server", "provider", "main"},
 }
 
-func TestImports(t *testing.T) {
+func TestImports_FollowLayering(t *testing.T) {
 	t.Parallel()
 
 	dec := json.NewDecoder(strings.NewReader(run(t, "go", "list", "-tags", "real", "-json", "./...")))
 	for dec.More() {
 		var p struct {
-			ImportPath                         string
-			Imports, TestImports, XTestImports []string
+			ImportPath                                        string
+			Imports, TestImports_FollowLayering, XTestImports []string
 		}
 		if err := dec.Decode(&p); err != nil {
 			t.Fatal(err)
@@ -51,7 +51,7 @@ func TestImports(t *testing.T) {
 				t.Errorf("%s imports %s: %s", p.ImportPath, imported, why)
 			}
 		}
-		for _, imported := range slices.Concat(p.TestImports, p.XTestImports) {
+		for _, imported := range slices.Concat(p.TestImports_FollowLayering, p.XTestImports) {
 			if why := refuse(p.ImportPath, imported, true); why != "" {
 				t.Errorf("tests of %s import %s: %s", p.ImportPath, imported, why)
 			}
@@ -59,7 +59,7 @@ func TestImports(t *testing.T) {
 	}
 }
 
-func TestImportsAreRefused(t *testing.T) {
+func TestImports_ViolationsAreDetected(t *testing.T) {
 	t.Parallel()
 
 	for _, tt := range []struct {

@@ -11,7 +11,7 @@ import (
 
 // The Registry only checks the protocol version and file names after a release is published
 // (https://developer.hashicorp.com/terraform/registry/providers/publishing).
-func TestReleaseIsWhatTheRegistryReads(t *testing.T) {
+func TestRelease_MeetsRegistryRequirements(t *testing.T) {
 	t.Parallel()
 
 	for name, lines := range map[string][]string{

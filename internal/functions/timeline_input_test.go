@@ -21,7 +21,7 @@ func config(key, value string) attr.Value {
 	return types.MapValueMust(types.StringType, inputs{key: types.StringValue(value)})
 }
 
-func TestReadTimeline_Refuses(t *testing.T) {
+func TestReadTimeline_RejectsInvalidInputs(t *testing.T) {
 	t.Parallel()
 	text, whole := types.StringValue, types.Int64Value
 	for _, tt := range []struct {

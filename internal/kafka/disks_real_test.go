@@ -26,7 +26,7 @@ import (
 
 // All topics get the same backdated traffic: 50 records a day for 6 days. The projected size after a change can
 // therefore be compared with the real size of a topic that has always had the new settings.
-func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
+func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 	const perDay, days, left = 50, 6, 500_000
 	real := kafkatest.SharedReal(t, kafkatest.RealOptions{Nodes: 3, Tiered: true})
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
@@ -137,7 +137,7 @@ func TestRealDisks_HoldWhatAPlanExpects(t *testing.T) {
 }
 
 // Every topic has 8 days of retention and gets 200 records a day for up to 10 days.
-func TestRealOffsets_TellHowFastTopicsAreWritten(t *testing.T) {
+func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 	const day, week = 24 * time.Hour, 7 * 24 * time.Hour
 	real := kafkatest.SharedReal(t, kafkatest.RealOptions{Nodes: 3, Tiered: true})
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)

@@ -13,7 +13,7 @@ import (
 )
 
 // A record is deleted before each response. All records are less than a day old, so all must count as recent.
-func TestOffsets_AgreeWhileKafkaDeletes(t *testing.T) {
+func TestOffsets_AreConsistentDuringDeletion(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, nil)
@@ -35,7 +35,7 @@ func TestOffsets_AgreeWhileKafkaDeletes(t *testing.T) {
 	}
 }
 
-func TestOffsets_OfOthersOutlastASilentLeader(t *testing.T) {
+func TestOffsets_UnresponsiveLeaderHidesOnlyItsTopics(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	for leader, topic := range []string{"silent", "t"} {

@@ -168,7 +168,7 @@ func survivors(segments []segment, ms, bytes int64) []segment {
 }
 
 // There must be a warning if Kafka deletes anything, and none if all records are within the new limits.
-func TestLoss_WarnsOfWhatKafkaDeletes(t *testing.T) {
+func TestLoss_WarnsIfKafkaDeletesRecords(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		var segments []segment

@@ -16,7 +16,7 @@ import (
 )
 
 // Each change violates exactly one rule.
-func TestMessages_OfPlans(t *testing.T) {
+func TestMessages_Plans(t *testing.T) {
 	t.Parallel()
 	tiered := topicconfig.Settings{"remote.storage.enable": "true", "local.retention.bytes": "1073741824"}
 	live := map[string]topicconfig.Settings{"orders": {"retention.bytes": "1073741824"}, "tiered": tiered}

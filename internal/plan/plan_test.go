@@ -49,7 +49,7 @@ func asked(name string, partitions, replicas int64, settings topicconfig.Setting
 	}
 }
 
-func TestComplete_LeftOutIsNoChange(t *testing.T) {
+func TestComplete_OmittedCountsCauseNoChange(t *testing.T) {
 	t.Parallel()
 	c := cluster(map[string]topicconfig.Settings{"t": {}})
 	if got := c.Complete(nil, asked("new", 0, 0, nil)); got.Partitions != 1 || got.ReplicationFactor != 2 {
@@ -67,7 +67,7 @@ func TestComplete_LeftOutIsNoChange(t *testing.T) {
 }
 
 // Omitting the settings must not disable tiered storage. Disabling it must send the consent flag in the same request.
-func TestDiff_LeavesTiersAloneUnlessAskedToDisable(t *testing.T) {
+func TestDiff_DisablesTieredStorageOnlyExplicitly(t *testing.T) {
 	t.Parallel()
 	tiered := topicconfig.Settings{"remote.storage.enable": "true", "local.retention.ms": "5", "flush.ms": "1"}
 	c := cluster(map[string]topicconfig.Settings{"t": tiered})
@@ -92,7 +92,7 @@ func TestDiff_LeavesTiersAloneUnlessAskedToDisable(t *testing.T) {
 }
 
 // A state with replication_factor = -1 does not say how many replicas the topic has.
-func TestDiff_FromTheClustersChoiceOfReplicas(t *testing.T) {
+func TestDiff_FromDefaultReplicationFactor(t *testing.T) {
 	t.Parallel()
 	c := cluster(map[string]topicconfig.Settings{"t": nil})
 	before := asked("t", 3, 0, nil)
@@ -150,7 +150,7 @@ func TestSteps_NeverReserveMoreThanBeforeOrAfter(t *testing.T) {
 }
 
 // Kafka also places replicas of new topics on brokers that are restarting, which metadata does not list.
-func TestCheck_NewTopicsWhileABrokerRestarts(t *testing.T) {
+func TestCheck_AllowsNewTopicDuringBrokerRestart(t *testing.T) {
 	t.Parallel()
 	c := cluster(nil)
 	c.BrokerIDs = []int64{1, 2}
@@ -160,7 +160,7 @@ func TestCheck_NewTopicsWhileABrokerRestarts(t *testing.T) {
 }
 
 // A service's documentation may be out of date, so violations are warnings. Unchanged settings are not checked.
-func TestCheck_ServicesHaveTheLastWord(t *testing.T) {
+func TestCheck_ServiceRestrictionsOnlyWarn(t *testing.T) {
 	t.Parallel()
 	const name, factor = "Topic name is too long for this platform", "Replication factor is fixed on this platform"
 	const key = "Topic setting is not allowed on this platform"
@@ -202,7 +202,7 @@ func TestCheck_ServicesHaveTheLastWord(t *testing.T) {
 }
 
 // Only the value Delete shows that tiered storage was permanently disabled. None is the default.
-func TestCheck_OnlyDeleteSwitchesTiersOffForEver(t *testing.T) {
+func TestCheck_MSKDisablePolicy(t *testing.T) {
 	t.Parallel()
 	for policy, warns := range map[string]bool{"Delete": true, "None": false} {
 		c := cluster(map[string]topicconfig.Settings{"t": {"remote.log.msk.disable.policy": policy}})

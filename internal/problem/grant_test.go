@@ -10,7 +10,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 )
 
-func TestGrant_FitsTheLogin(t *testing.T) {
+func TestGrant_MatchesAuthorizationSystem(t *testing.T) {
 	t.Parallel()
 	const acls = "kafka-acls.sh --add --allow-principal "
 	iam, ibm := problem.Login{Grants: problem.IAM}, problem.Login{Grants: problem.IBMRoles}

@@ -26,7 +26,7 @@ type offer map[string][]string
 var burdens = []string{"required", "sensitive", "write-only"}
 
 // The schemas must stay compatible with every release in testdata/releases.
-func TestContract_NothingIsTakenAway(t *testing.T) {
+func TestContract_IsBackwardCompatible(t *testing.T) {
 	t.Parallel()
 	now := offered(t)
 	for _, folder := range glob("internal/provider/testdata/releases/*") {
@@ -47,7 +47,7 @@ func TestContract_NothingIsTakenAway(t *testing.T) {
 	}
 }
 
-func TestContract_AdditionsPass(t *testing.T) {
+func TestContract_DetectsOnlyBreakingChanges(t *testing.T) {
 	t.Parallel()
 	before := offer{"r": nil, "r.a": {"string", "argument", "`KAFKA_A`"}}
 	for _, test := range []struct {

@@ -40,7 +40,7 @@ output "why" {
 
 // The topic has 100 records, an hour apart, in 356,400,000 bytes, which is 1,000 bytes per second. Its retention is 3
 // days, and its segments roll after 7.
-func TestUsage_OfTheClusterAndOfATopic(t *testing.T) {
+func TestDiskUsage_AgreesAcrossDataSources(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "orders", 1, map[string]string{"retention.ms": "259200000", "retention.bytes": "1073741824"})
@@ -70,7 +70,7 @@ func TestUsage_OfTheClusterAndOfATopic(t *testing.T) {
 }
 
 // Only the disk usage data source may fail; the other two work without sizes.
-func TestUsage_WithoutTheRight(t *testing.T) {
+func TestDiskUsage_WithoutDescribePermission(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Rights: []kafkatest.Right{
 		{Operation: "DescribeConfigs"}, {Operation: "Describe", Topic: "*"}, {Operation: "DescribeConfigs", Topic: "*"},

@@ -14,7 +14,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/functions"
 )
 
-func TestRetentionTimeline_SchemaAndReaderAgree(t *testing.T) {
+func TestRetentionTimeline_SchemaMatchesFunction(t *testing.T) {
 	t.Parallel()
 	var resp datasource.SchemaResponse
 	newRetentionTimelineDataSource().Schema(t.Context(), datasource.SchemaRequest{}, &resp)

@@ -13,7 +13,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-func TestRetentionTimeline_DataSourceReadsALiveTopic(t *testing.T) {
+func TestRetentionTimeline_ExistingTopicMatchesFunction(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "orders", 4, map[string]string{
@@ -55,7 +55,7 @@ output "function" {
 	w.Plan(tftest.NoChanges)
 }
 
-func TestRetentionTimeline_RefusesAtTheInput(t *testing.T) {
+func TestRetentionTimeline_ErrorsPointAtArgument(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+`

@@ -19,7 +19,7 @@ func dataBlock(body string) string {
 }
 
 // With the Event Streams defaults, a partition reserves 1673527296 bytes.
-func TestReservedStorage_TotalsByHand(t *testing.T) {
+func TestReservedStorage_Totals(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "kept", 2, nil)                                                 // 3347054592
@@ -91,7 +91,7 @@ resource "kafkastorage_topic" "t" {
 
 // References to changing resources and depends_on defer the read until apply, and a check block turns errors into
 // warnings. The resources' own enforcement is off, which must not affect the data source.
-func TestReservedStorageWiring(t *testing.T) {
+func TestReservedStorage_EnforcementDependsOnReferences(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 10737418240, `enforcement = "off"`)+wiringTopics)
@@ -126,7 +126,7 @@ func TestReservedStorageWiring(t *testing.T) {
 
 // Importing topics from the data source must cause no diff, and all data sources, resources and functions must report
 // the same reservation.
-func TestTopicsData_FeedsTheResourceAndPlansClean(t *testing.T) {
+func TestTopicsDataSource_MatchesResource(t *testing.T) {
 	t.Parallel()
 	fake := awkwardCluster(t)
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -176,7 +176,7 @@ output "differences" {
 }
 
 // Sensitive values must be null. With wait_for, the data source must see the changes of the same apply.
-func TestTopicData_ShowsWhatIsInForce(t *testing.T) {
+func TestTopicDataSource_ShowsEffectiveConfig(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
 		Settings: map[string]kafkatest.FakeSetting{"vendor.secret": {Sensitive: true, Default: "hidden"}},
@@ -207,7 +207,7 @@ output "shown" {
 	}
 }
 
-func TestData_ShowsWhatTheApplyHasMade(t *testing.T) {
+func TestDataSources_SeeTopicCreatedInSameApply(t *testing.T) {
 	t.Parallel()
 	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{}))+`
 data "kafkastorage_topics" "all" {
@@ -228,7 +228,7 @@ output "found" {
 }
 
 // A missing topic, a missing permission or invalid input must be an error, never an empty result.
-func TestData_ErrorsHangOnTheirBlock(t *testing.T) {
+func TestDataSources_Errors(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "secret", 1, nil)

@@ -112,7 +112,7 @@ func summary(rate string, apsara *retention.ApsaraMQ, settings topicconfig.Setti
 }
 
 // The output shown in the retention guide must match its examples.
-func TestDocs_RetentionAnswers(t *testing.T) {
+func TestDocs_RetentionOutputs(t *testing.T) {
 	t.Parallel()
 	page := docs("guides/retention.md")
 	outputs := tftest.NewWorkspace(t, strings.Join(blocksOf(page, "terraform"), "")).Outputs()
@@ -127,7 +127,7 @@ func TestDocs_RetentionAnswers(t *testing.T) {
 }
 
 // The guide must list exactly the titles of the tiered storage errors.
-func TestDocs_ListMessages(t *testing.T) {
+func TestDocs_TieredStorageErrors(t *testing.T) {
 	t.Parallel()
 	messages := readText(root + "internal/testdata/messages/topic-settings-and-tiered-storage.golden")
 	titles, listed := map[string]bool{}, map[string]bool{}

@@ -124,7 +124,7 @@ func TestDocs_Fleet(t *testing.T) {
 		Contains(t, `"payments.booked"] will be updated in-place`, "Plan: 0 to add, 1 to change")
 }
 
-func TestDocs_FleetRefusals(t *testing.T) {
+func TestDocs_FleetErrors(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t, kafkatest.StartFake(t, tieredFake()))
 	f.shell(tftest.Success, "rm teams/payments.yaml; terraform init; ./each-team.sh terraform apply")
@@ -158,7 +158,7 @@ func TestDocs_FleetRefusals(t *testing.T) {
 }
 
 // Onboards a team with time-based retention as the README describes, then removes it.
-func TestDocs_FleetByTime(t *testing.T) {
+func TestDocs_FleetTimeBasedRetention(t *testing.T) {
 	t.Parallel()
 	f := newFleet(t, kafkatest.StartFake(t, tieredFake()))
 	line := blocksOf(readText(filepath.Join(f.Dir, "README.md")), "terraform")[0]

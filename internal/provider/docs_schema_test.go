@@ -17,7 +17,7 @@ import (
 )
 
 // Every name in an example or on a page is in the schemas, also where Terraform does not look: in objects, and, up to
-// 1.11 and 1.13, in import blocks with an identity and in list blocks.
+// Docs_NamesMatchSchemas
 func TestDocs_NamesAreInTheSchemas(t *testing.T) {
 	t.Parallel()
 	texts := map[string]string{}

@@ -169,7 +169,7 @@ func checkListBlocks(t *testing.T, text string) {
 }
 
 // The error shown in the README must be the one that its configuration produces.
-func TestDocs_ReadmeRefusal(t *testing.T) {
+func TestDocs_ReadmeError(t *testing.T) {
 	t.Parallel()
 	page := readText(readme)
 	fake := kafkatest.StartFake(t, tieredFake())

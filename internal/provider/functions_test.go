@@ -23,7 +23,7 @@ func expressions(of map[string]string) string {
 }
 
 // Arguments can have mixed types, nulls and extra attributes. Omitted values use the cluster's or platform's defaults.
-func TestFunctionArgumentsMixedAndNull(t *testing.T) {
+func TestFunctions_AcceptLooselyTypedArguments(t *testing.T) {
 	t.Parallel()
 	expected, outputs := map[string]string{}, map[string]string{
 		"parts": `reservation({ partitions = 2, replication_factor = 3, config = {
@@ -72,7 +72,7 @@ func TestFunctionArgumentsMixedAndNull(t *testing.T) {
 	}
 }
 
-func TestFunctionArguments_ErrorsNameTheAttribute(t *testing.T) {
+func TestFunctions_ErrorsNameTheAttribute(t *testing.T) {
 	t.Parallel()
 	const one = "reserved_bytes({ partitions = 1, replication_factor = 1, config = { "
 	wrong := map[string]string{
@@ -104,7 +104,7 @@ func TestFunctionArguments_ErrorsNameTheAttribute(t *testing.T) {
 }
 
 // sum() fails on null, so unbounded topics must be filtered out first.
-func TestFunctionNullInSum(t *testing.T) {
+func TestFunctions_InSumAndVariableValidation(t *testing.T) {
 	t.Parallel()
 	w := tftest.WithProvider(t, `
 variable "retention" {

@@ -58,7 +58,7 @@ func untouched(t *testing.T, fake *kafkatest.Fake) {
 	}
 }
 
-func TestImport_GeneratedConfigurationPlansClean(t *testing.T) {
+func TestImport_GeneratedConfigurationHasNoDiff(t *testing.T) {
 	t.Parallel()
 	fake := awkwardCluster(t)
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -85,7 +85,7 @@ func TestImport_GeneratedConfigurationPlansClean(t *testing.T) {
 }
 
 // An empty map differs from null, so config = {} causes one diff after an import. Applying it must send nothing.
-func TestTopicEmptyConfigAfterImport(t *testing.T) {
+func TestTopicImport_MissingTopicAndEmptyConfig(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 2, nil)
@@ -132,7 +132,7 @@ func TestTopicImport_ByIdentityBlock(t *testing.T) {
 
 // An import from a different cluster must fail. A refresh must correct a cluster ID that is missing (from an older
 // Terraform) or outdated (after a rebuild).
-func TestTopicIdentity_NamesTheCluster(t *testing.T) {
+func TestTopicIdentity_IncludesClusterID(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, nil)
 	server, _ := connected(t, fake)

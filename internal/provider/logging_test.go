@@ -13,7 +13,7 @@ import (
 )
 
 // An entry gets the fields of its own context, never those of the call that created the logger.
-func TestLogger_TellsCallsApart(t *testing.T) {
+func TestLogger_UsesFieldsOfCurrentCall(t *testing.T) {
 	t.Setenv(LogLevelVariable, "DEBUG")
 	var text bytes.Buffer
 	root := tflogtest.RootLogger(t.Context(), &text)

@@ -13,7 +13,7 @@ import (
 )
 
 // Offsets are only read if retention is lowered and the change has passed all other checks.
-func TestLoss_AsksOnlyWhatItNeeds(t *testing.T) {
+func TestLoss_SendsOnlyNecessaryRequests(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40, Topics: map[string]int64{"t": 100 << 20}})

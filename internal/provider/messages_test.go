@@ -15,7 +15,7 @@ import (
 )
 
 // Collects the diagnostics about connections, broker responses and topic name conflicts.
-func TestMessages_OfTheCluster(t *testing.T) {
+func TestMessages_ClusterResponses(t *testing.T) {
 	t.Parallel()
 	settings := providerconfig.Settings{Kafka: kafka.Config{Servers: []string{"b1:9092"}}}
 	all := []problem.Problem{connectionProblem(errNoServers, settings)}

@@ -138,7 +138,7 @@ func (a addresses) write(w *tftest.Workspace, kind, more string) {
 
 // After any refactoring, either the apply fails and changes nothing, or every configured topic keeps its records unless
 // it was replaced on purpose. KAFKASTORAGE_CASES sets the number of random changes.
-func TestNames_ReaddressingLosesNothing(t *testing.T) {
+func TestNames_RefactoringLosesNoData(t *testing.T) {
 	t.Parallel()
 	cases, err := strconv.Atoi(os.Getenv(casesVariable))
 	if err != nil {
@@ -236,7 +236,7 @@ func readdress(t *testing.T, seed uint64, steps int) {
 }
 
 // An update leaves a marker in the private state, which must not be mistaken for a replacement.
-func TestNames_ARenamedBlockIsRefusedAfterAnUpdate(t *testing.T) {
+func TestNames_RejectsRenamedBlockAfterUpdate(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -247,7 +247,7 @@ func TestNames_ARenamedBlockIsRefusedAfterAnUpdate(t *testing.T) {
 }
 
 // Stacks allow deferrals in plans too, so a first plan looks like an apply.
-func TestNames_APlanOfAStackRefusesATopicThatExists(t *testing.T) {
+func TestNames_StackPlanRejectsExistingTopic(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, nil)
 	t.Setenv("KAFKASTORAGE_BOOTSTRAP_SERVERS", fake.Bootstrap())
@@ -268,7 +268,7 @@ func TestNames_APlanOfAStackRefusesATopicThatExists(t *testing.T) {
 }
 
 // create_before_destroy propagates to a resource's dependencies, so the topic's own block may not have it.
-func TestNames_ASpreadCreateBeforeDestroyIsNamed(t *testing.T) {
+func TestNames_ErrorMentionsInheritedCreateBeforeDestroy(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))

@@ -17,7 +17,7 @@ import (
 )
 
 // Without any one of the guide's ACLs, the plan must print the command that grants it.
-func TestRealPermissions_OfTheGuide(t *testing.T) {
+func TestRealPermissions_GuideIsSufficientAndMinimal(t *testing.T) {
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "orders", Partitions: 1}) // belongs to another team
 	guide := known(kafkatest.ParseGrants(docs("guides/permissions.md")))

@@ -138,7 +138,7 @@ func (a asking) settings() map[string]string {
 }
 
 // Terraform plans topics concurrently and in any order. The result must depend only on their sum.
-func TestRandomPlans_AreJudgedByTheirSum(t *testing.T) {
+func TestRandomPlans_MatchOracle(t *testing.T) {
 	const clusters, plans = 10, 30
 	refusals := map[string]int{}
 	for cluster := range uint64(clusters) {

@@ -47,7 +47,7 @@ func (c realCluster) intact() {
 }
 
 // All records must stay readable while the settings move between resources, until disabling is explicitly allowed.
-func TestRealTiered_DataStaysUntilSomebodyConsents(t *testing.T) {
+func TestRealTiered_DeletesRemoteDataOnlyWithConsent(t *testing.T) {
 	c := freshReal(t, realTiered)
 	w := tftest.WithProvider(t, plainKafka(c))
 	own := configured(smallSegments)
@@ -118,7 +118,7 @@ var tieredRules = []map[string]string{
 var refusedTopic = regexp.MustCompile(`Error: [^"]*? with kafkastorage_topic\.(\w+),`)
 
 // Offline validation must reject exactly what the brokers of each version reject.
-func TestRealTiered_RulesAreThoseOfEachRelease(t *testing.T) {
+func TestRealTiered_RulesMatchEachKafkaVersion(t *testing.T) {
 	for i, release := range kafkatest.RealVersions() {
 		t.Run(release, func(t *testing.T) {
 			options := realTiered

@@ -56,7 +56,7 @@ func TestTieredStorage_Lifecycle(t *testing.T) {
 	})
 }
 
-func TestTieredStorage_RulesHoldForBothWaysAtPlan(t *testing.T) {
+func TestTieredStorage_BothResourcesCheckSameRules(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -77,7 +77,7 @@ func TestTieredStorage_RulesHoldForBothWaysAtPlan(t *testing.T) {
 
 // Moving settings from config to the tiered storage resource sends no request. Moving them back requires a removed
 // block, because a destroy would disable tiered storage.
-func TestTieredStorage_OwnersHandOver(t *testing.T) {
+func TestTieredStorage_MovesSettingsBetweenResources(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -100,7 +100,7 @@ func TestTieredStorage_OwnersHandOver(t *testing.T) {
 }
 
 // Delete reads the consent from the state, because it gets no configuration for a taint or a destroy.
-func TestTieredStorage_SwitchingOffNeedsConsent(t *testing.T) {
+func TestTieredStorage_DisablingRequiresConsent(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -132,7 +132,7 @@ func TestTieredStorage_SwitchingOffNeedsConsent(t *testing.T) {
 	}
 }
 
-func TestTieredStorage_ComesBackWithAReplacedTopic(t *testing.T) {
+func TestTieredStorage_IsReappliedWhenTopicIsReplaced(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -145,7 +145,7 @@ func TestTieredStorage_ComesBackWithAReplacedTopic(t *testing.T) {
 
 // Without tiered storage, 100 GiB in segments of 1 GiB reserves 3 × 110566047744 = 331698143232 bytes. With 4 GiB of
 // local retention, it reserves 3 × 5473566720 = 16420700160, whichever resource sets that.
-func TestTieredStorage_ChargesTheLocalTier(t *testing.T) {
+func TestTieredStorage_CountsLocalTier(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.WithProvider(t, withQuota(fake, "kafka", 20000000000, "limit_percent = 100"))
@@ -170,7 +170,7 @@ func TestTieredStorage_ChargesTheLocalTier(t *testing.T) {
 }
 
 // Event Streams has no tiered storage settings, Amazon MSK cannot re-enable it, and Kafka before 3.9 cannot disable it.
-func TestTieredStorage_RulesOfPlatformsAndVersions(t *testing.T) {
+func TestTieredStorage_PlatformAndVersionRules(t *testing.T) {
 	t.Parallel()
 	start := func(platform, version string) (*kafkatest.Fake, *tftest.Workspace) {
 		options := tieredFake()

@@ -13,7 +13,7 @@ import (
 )
 
 // Equivalent values cause no diff and are not sent, even together with a real change.
-func TestTopicConfigEqualByMeaning(t *testing.T) {
+func TestTopicConfig_IgnoresEquivalentValues(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -30,7 +30,7 @@ func TestTopicConfigEqualByMeaning(t *testing.T) {
 	})
 }
 
-func TestTopicReadKeepsSpelling(t *testing.T) {
+func TestTopicRead_ShowsDriftAndKeepsSpelling(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -49,7 +49,7 @@ func TestTopicReadKeepsSpelling(t *testing.T) {
 	})
 }
 
-func TestTopic_WhatKafkaDoesNotKnowIsRefusedOffline(t *testing.T) {
+func TestTopic_ValidatesNamesAndValuesOffline(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -86,7 +86,7 @@ func declaring(t *testing.T, settings map[string]kafkatest.FakeSetting) *kafkate
 }
 
 // The cluster's list of settings takes precedence over the built-in table. Only changed settings are checked.
-func TestTopicKeys_AreHeldAgainstTheClustersOwnList(t *testing.T) {
+func TestTopicConfig_ChecksKeysAgainstCluster(t *testing.T) {
 	t.Parallel()
 	fake := declaring(t, map[string]kafkatest.FakeSetting{
 		"vendor.tiers": {Type: "INT", Default: "1"}, "vendor.schema": {Type: "BOOLEAN"},
@@ -106,7 +106,7 @@ func TestTopicKeys_AreHeldAgainstTheClustersOwnList(t *testing.T) {
 }
 
 // Brokers do not return sensitive values. The state keeps the configured value, which is only resent if it changes.
-func TestTopicSensitive_KeepsWhatWasSentAndNeverDrifts(t *testing.T) {
+func TestTopicConfig_SensitiveValuesNeverDrift(t *testing.T) {
 	t.Parallel()
 	fake := declaring(t, map[string]kafkatest.FakeSetting{
 		"vendor.secret": {Type: "PASSWORD", Sensitive: true}, "vendor.token": {Type: "PASSWORD", Sensitive: true},
@@ -155,7 +155,7 @@ resource "kafkastorage_topic" "name" {
 `
 
 // The apply must check each topic before it creates it. 4 × 5020581888 bytes is 90 % of 22313697280.
-func TestTopicUnknownInputsAreJudgedInApply(t *testing.T) {
+func TestTopic_ChecksUnknownValuesDuringApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 22313697280, ""))
@@ -187,7 +187,7 @@ func TestTopicUnknownInputsAreJudgedInApply(t *testing.T) {
 }
 
 // A respelled value must be planned identically at plan time and during apply.
-func TestTopicConfig_SpellingBesideAnotherChange(t *testing.T) {
+func TestTopicConfig_RespellingWithAnotherChange(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -243,7 +243,7 @@ data "kafkastorage_reserved_storage" "t" {
 }
 
 // If the cluster is created in the same apply, the plan warns that the storage check is deferred.
-func TestTopicUnknownCluster(t *testing.T) {
+func TestTopic_UnknownCluster(t *testing.T) {
 	t.Parallel()
 	w := tftest.NewWorkspace(t, unknownUntilApply("servers", `"b"`)+topic("t", 1, "")+`
 provider "kafkastorage" {
@@ -255,7 +255,7 @@ provider "kafkastorage" {
 }
 
 // An unknown capacity defers only the storage check.
-func TestTopicUnknownCapacity(t *testing.T) {
+func TestTopic_UnknownCapacity(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "t", 1, nil)
@@ -273,7 +273,7 @@ func TestTopicUnknownCapacity(t *testing.T) {
 }
 
 // A refresh with unknown bootstrap servers must keep the state, or Terraform would plan to create the topic again.
-func TestTopicReadWithUnknownServers(t *testing.T) {
+func TestTopicRead_UnknownServers(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	known := fmt.Sprintf("%q", fake.Bootstrap())
@@ -294,7 +294,7 @@ func TestTopicReadWithUnknownServers(t *testing.T) {
 
 // Unusual but valid names must stay distinct. Replacing a period with an underscore works although the names collide,
 // because the old topic is deleted first.
-func TestTopicNames(t *testing.T) {
+func TestTopic_UnusualNames(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -332,7 +332,7 @@ func TestTopicInternal_IsNeverCreatedOrDestroyed(t *testing.T) {
 }
 
 // A rejection by the broker must fail the plan at the relevant attribute.
-func TestTopicProbe_RefusalsAreHeardAtPlan(t *testing.T) {
+func TestTopicPlan_ReportsBrokerRejections(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -368,7 +368,7 @@ func TestTopicProbe_RefusalsAreHeardAtPlan(t *testing.T) {
 
 // Read-only credentials can still plan. A missing Delete is only a warning, because Kafka does not report every
 // permission that allows it.
-func TestTopicProbe_MissingRightsAreHeardAtPlan(t *testing.T) {
+func TestTopicPlan_ReportsMissingPermissions(t *testing.T) {
 	t.Parallel()
 	for missing, grant := range map[string]string{
 		"Create":       "--operation Create --topic 'new'",
@@ -410,7 +410,7 @@ func TestTopicProbe_MissingRightsAreHeardAtPlan(t *testing.T) {
 }
 
 // The warning only appears for a changed topic, and only if advice is enabled.
-func TestTopicAdvice_GivesTheNumber(t *testing.T) {
+func TestTopicAdvice_SuggestsSegmentMs(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), ""))

@@ -60,7 +60,7 @@ func TestRealTopic_Lifecycle(t *testing.T) {
 }
 
 // A saved destroy plan must not delete a recreated topic, and a renamed block must not delete its topic.
-func TestRealTopic_NothingIsLost(t *testing.T) {
+func TestRealTopic_PreventsAccidentalDeletion(t *testing.T) {
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
 	w.Converge(topic("t", 1, ""))
@@ -80,7 +80,7 @@ func TestRealTopic_NothingIsLost(t *testing.T) {
 }
 
 // New partitions get as many replicas as partition 0, which has too many during a reassignment.
-func TestRealTopic_PartitionsWaitForAReassignment(t *testing.T) {
+func TestRealTopic_RejectsNewPartitionsDuringReassignment(t *testing.T) {
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
 	const one = "replication_factor = 1\n  config = { \"min.insync.replicas\" = 1 }"
@@ -108,7 +108,7 @@ func TestRealTopic_PartitionsWaitForAReassignment(t *testing.T) {
 }
 
 // A name that collides with an existing topic is only a warning, because the plan may delete that topic first.
-func TestRealTopic_KafkasOwnRulesRefuseAtPlan(t *testing.T) {
+func TestRealTopic_BrokerRejectionsFailPlan(t *testing.T) {
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
 	w.ExpectError(configured(`"retention.byte" = 5`), titleUnknownSetting, "retention.bytes")
@@ -123,7 +123,7 @@ func TestRealTopic_KafkasOwnRulesRefuseAtPlan(t *testing.T) {
 }
 
 // Changes the replication factor from 1 to 3 to 2. No record may be lost, and replicas must be in different racks.
-func TestRealTopic_ReplicasMoveUnderTraffic(t *testing.T) {
+func TestRealTopic_ReassignmentUnderTraffic(t *testing.T) {
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
 	const partitions = 6

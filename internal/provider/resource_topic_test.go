@@ -51,7 +51,7 @@ func TestTopic_Lifecycle(t *testing.T) {
 }
 
 // The planned reservation must equal the applied one, even if many topics are created concurrently.
-func TestTopicReservedBytesSameInPlanAndApply(t *testing.T) {
+func TestTopic_ReservedBytesSameInPlanAndApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<50, ""))
@@ -84,7 +84,7 @@ func TestTopicReservedBytesSameInPlanAndApply(t *testing.T) {
 }
 
 // -replace fails too, because Terraform first plans an update of the existing topic. A taint recreates it.
-func TestTopicFewerPartitions(t *testing.T) {
+func TestTopic_RejectsFewerPartitions(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -100,7 +100,7 @@ func TestTopicFewerPartitions(t *testing.T) {
 }
 
 // A taint and -replace plan a create while the topic still exists. The limit fits exactly one such topic.
-func TestTopicCreateWhileLiveIsPlanned(t *testing.T) {
+func TestTopic_ReplacementCountsOnce(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 5578424320, ""))
@@ -114,7 +114,7 @@ func TestTopicCreateWhileLiveIsPlanned(t *testing.T) {
 	w.Converge(topic("t", 3, gibibyte))
 }
 
-func TestTopicDeletedByHand(t *testing.T) {
+func TestTopic_DeletedOutsideTerraform(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -131,7 +131,7 @@ func TestTopicDeletedByHand(t *testing.T) {
 	}
 }
 
-func TestTopicTwoCreatesOfOneName(t *testing.T) {
+func TestTopicCreate_RejectsDuplicateOrExistingName(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -143,7 +143,7 @@ func TestTopicTwoCreatesOfOneName(t *testing.T) {
 }
 
 // The provider's deletion_protection is the default for topics that do not set their own.
-func TestTopicProtection_HoldsOnEveryWayToADelete(t *testing.T) {
+func TestTopicProtection_BlocksEveryKindOfDeletion(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "deletion_protection = true"))
@@ -172,7 +172,7 @@ func TestTopicProtection_HoldsOnEveryWayToADelete(t *testing.T) {
 }
 
 // Adoption updates the topic and warns about removed overrides. Only its growth counts; the limit fits 3 partitions.
-func TestTopicAdoption(t *testing.T) {
+func TestTopic_Adoption(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "t", 2, map[string]string{"retention.ms": "500000", "segment.ms": "600000"})
@@ -237,7 +237,7 @@ func TestTopicReplicas_ChangeInPlace(t *testing.T) {
 
 // During a reassignment, metadata lists both old and new replicas. The provider must not restart one that it did not
 // begin.
-func TestTopicReplicas_AMoveIsNoDrift(t *testing.T) {
+func TestTopicReplicas_ReassignmentIsNotDrift(t *testing.T) {
 	t.Parallel()
 	w, moves := movable(t)
 	moves.Last(-1)
@@ -255,7 +255,7 @@ func TestTopicReplicas_AMoveIsNoDrift(t *testing.T) {
 }
 
 // A topic with the same name but a different ID must not be deleted until an apply has adopted it.
-func TestTopicOfAnotherCluster_IsKeptUntilAnApplyTakesItOver(t *testing.T) {
+func TestTopic_InDifferentClusterIsKeptUntilAdopted(t *testing.T) {
 	t.Parallel()
 	first, second := kafkatest.StartFake(t, kafkatest.FakeOptions{}), kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(first))
@@ -290,7 +290,7 @@ func TestTopicOfAnotherCluster_IsKeptUntilAnApplyTakesItOver(t *testing.T) {
 }
 
 // If a topic was changed, deleted or recreated since the plan, the apply must fail before it sends anything.
-func TestTopicPlan_IsForTheTopicThatItWasMadeFor(t *testing.T) {
+func TestTopicPlan_RejectsStaleSavedPlan(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -328,7 +328,7 @@ func TestTopicPlan_IsForTheTopicThatItWasMadeFor(t *testing.T) {
 }
 
 // A lagging broker can omit topics that exist.
-func TestTopicThatOneBrokerDoesNotKnow_StaysInTheState(t *testing.T) {
+func TestTopicRead_KeepsTopicMissingFromOneBroker(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -342,7 +342,7 @@ func TestTopicThatOneBrokerDoesNotKnow_StaysInTheState(t *testing.T) {
 
 // Ctrl-C and timeouts stop the wait, not the reassignment. The state keeps the old factor until a later apply
 // completes.
-func TestTopicReplicas_AnInterruptedRunIsContinued(t *testing.T) {
+func TestTopicReplicas_ResumesAfterInterruption(t *testing.T) {
 	t.Parallel()
 	w, moves := movable(t)
 	moves.Last(-1)
@@ -369,7 +369,7 @@ func TestTopicReplicas_AnInterruptedRunIsContinued(t *testing.T) {
 }
 
 // -1 stays in the state and causes no diff, but the reservation uses the actual replication factor.
-func TestTopicReplicas_MinusOneStays(t *testing.T) {
+func TestTopicReplicas_KeepsMinusOne(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -382,7 +382,7 @@ func TestTopicReplicas_MinusOneStays(t *testing.T) {
 }
 
 // If the response is lost, the provider must recognize its own topic, but not adopt one that someone else created.
-func TestTopicCreate_WhoseAnswerIsLostIsKept(t *testing.T) {
+func TestTopicCreate_RecoversFromLostResponse(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), `request_timeout = "2s"`))
@@ -406,7 +406,7 @@ func TestTopicCreate_WhoseAnswerIsLostIsKept(t *testing.T) {
 }
 
 // The response to Create is Terraform's only chance to record the topic, even if it cannot be read yet.
-func TestTopicStateComesWithError(t *testing.T) {
+func TestTopicCreate_SavesStateOfUnreadableTopic(t *testing.T) {
 	t.Parallel()
 	for _, fault := range []kafkatest.Fault{
 		{Request: "Metadata", Topic: "t", Code: "UNKNOWN_TOPIC_OR_PARTITION"},
@@ -424,7 +424,7 @@ func TestTopicStateComesWithError(t *testing.T) {
 }
 
 // Covers Ctrl-C, and a CI job that sends SIGTERM to all its processes.
-func TestTopicCreate_InterruptedKeepsWhatIsCreated(t *testing.T) {
+func TestTopicCreate_SavesStateWhenInterrupted(t *testing.T) {
 	t.Parallel()
 	for _, cancelled := range []bool{false, true} {
 		w, applied, providers := creating(t)
@@ -452,7 +452,7 @@ func TestTopicCreate_InterruptedKeepsWhatIsCreated(t *testing.T) {
 }
 
 // The provider ignores SIGTERM, so it must notice when Terraform is killed.
-func TestProvider_EndsWithItsTerraform(t *testing.T) {
+func TestProvider_ExitsWithTerraform(t *testing.T) {
 	t.Parallel()
 	_, applied, providers := creating(t)
 	if err := applied.Command.Process.Kill(); err != nil {
@@ -511,7 +511,7 @@ func creating(t *testing.T) (w *tftest.Workspace, applied *tftest.Process, provi
 }
 
 // The state must record only the steps that succeeded, and no setting that the cluster acknowledged but discarded.
-func TestTopicUpdate_HalfDoneIsSeenByTheNextPlan(t *testing.T) {
+func TestTopicUpdate_SavesPartialState(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "request_timeout = \"2s\"\n  advice = false"))
@@ -535,7 +535,7 @@ func TestTopicUpdate_HalfDoneIsSeenByTheNextPlan(t *testing.T) {
 }
 
 // The next apply would delete a tainted topic.
-func TestTopicCreate_ThatGoesWrongIsMendedInPlace(t *testing.T) {
+func TestTopicCreate_DiscardedSettingDoesNotTaint(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -547,7 +547,7 @@ func TestTopicCreate_ThatGoesWrongIsMendedInPlace(t *testing.T) {
 	w.Converge(configured(`"retention.ms" = 3000`))
 }
 
-func TestTopicRead_DeniedIsAnErrorAndTheStateStays(t *testing.T) {
+func TestTopicRead_AuthorizationErrorKeepsState(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -567,7 +567,7 @@ func TestTopicRead_DeniedIsAnErrorAndTheStateStays(t *testing.T) {
 
 // Replication throttles and tiered storage settings that are set elsewhere are not drift. A null element manages
 // nothing.
-func TestTopicReadLeavesForeignSettingsAlone(t *testing.T) {
+func TestTopicRead_IgnoresUnmanagedSettings(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))

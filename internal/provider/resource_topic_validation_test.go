@@ -19,7 +19,7 @@ const (
 
 // A collision of a.b and a_b within a plan is an error. One with an existing topic only warns, because the plan may
 // delete that topic.
-func TestValidation_NamesThatCollide(t *testing.T) {
+func TestValidation_NameCollisions(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -38,7 +38,7 @@ func TestValidation_NamesThatCollide(t *testing.T) {
 }
 
 // Validate-only requests consume the mutation quota that the apply needs.
-func TestValidation_AThrottledClusterIsNotAskedAgain(t *testing.T) {
+func TestValidation_StopsWhenThrottled(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.NewWorkspace(
@@ -56,7 +56,7 @@ func TestValidation_AThrottledClusterIsNotAskedAgain(t *testing.T) {
 }
 
 // A missing Create permission must fail the plan even on an empty cluster, unless the credentials are read-only.
-func TestValidation_MissingCreateIsFoundAtPlan(t *testing.T) {
+func TestValidation_DetectsMissingCreatePermission(t *testing.T) {
 	t.Parallel()
 	onCluster := kafkatest.Right{Operation: "DescribeConfigs"}
 	reads := append(kafkatest.RightsOn("*", "Describe", "DescribeConfigs"), onCluster)

@@ -56,7 +56,7 @@ func TestServer_GivesAdviceAtPlanOnly(t *testing.T) {
 	}
 }
 
-func TestServer_ForgetsEndedCalls(t *testing.T) {
+func TestServer_ReleasesContextsOfFinishedCalls(t *testing.T) {
 	server, schema := connected(t, kafkatest.StartFake(t, kafkatest.FakeOptions{}))
 	type key struct{}
 	var brought []weak.Pointer[[1 << 20]byte]

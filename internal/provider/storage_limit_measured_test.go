@@ -71,7 +71,7 @@ func startFleet(t *testing.T) (fake *kafkatest.Fake, sizes map[string]int64, imp
 
 // Existing topics cause no warnings, typical new topics pass while there is room, and nearly full disks only block
 // growth.
-func TestMeasured_AFleetKeptByTime(t *testing.T) {
+func TestMeasured_FleetWithTimeBasedRetention(t *testing.T) {
 	t.Parallel()
 	fake, sizes, imports, fleet := startFleet(t)
 	const total = 2_800_000_000_000
@@ -112,7 +112,7 @@ func TestMeasured_AFleetKeptByTime(t *testing.T) {
 }
 
 // The totals are the current disk usage plus the growth of the planned topics.
-func TestMeasured_TotalsByHand(t *testing.T) {
+func TestMeasured_Totals(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Config: map[string]string{"default.replication.factor": "3"}})
 	fake.CreateTopic(t, "old", 1, nil)
@@ -142,7 +142,7 @@ func TestMeasured_TotalsByHand(t *testing.T) {
 }
 
 // Each cause must be explained exactly once.
-func TestMeasured_SaysWhyDisksCannotBeRead(t *testing.T) {
+func TestMeasured_ExplainsUnreadableDisks(t *testing.T) {
 	t.Parallel()
 	denied, tooOld := kafkatest.FakeOptions{}, kafkatest.FakeOptions{Version: "3.2"}
 	reader := []kafkatest.Right{{Operation: "DescribeConfigs"}}
@@ -188,7 +188,7 @@ func TestMeasured_SaysWhyDisksCannotBeRead(t *testing.T) {
 
 // Four days at 1,000 bytes per second give a measurable rate; a bulk load does not. Infinite retention must be rejected
 // like a month.
-func TestMeasured_OnlyAKnownRateRefuses(t *testing.T) {
+func TestMeasured_RejectsOnlyWithKnownRate(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	disks := kafkatest.FakeDisks{TotalBytes: 3_000_000_000, UsedBytes: 1_000_000_000}

@@ -25,7 +25,7 @@ func capacityFor(limit int64) int64 {
 
 // Any two of the three topics fit, but not all. With one made smaller, the total equals the limit, and the provider and
 // the broker policy must count the same bytes.
-func TestRealQuota_PlanKnowsWhatTheServiceWouldRefuse(t *testing.T) {
+func TestRealStorageLimit_MatchesBrokerPolicy(t *testing.T) {
 	c := freshReal(t, realService)
 	capacity := capacityFor(7 * servicePartition)
 	c.SetCapacity(t, capacity)
@@ -66,7 +66,7 @@ func TestRealQuota_PlanKnowsWhatTheServiceWouldRefuse(t *testing.T) {
 
 // The cluster can fill up after a plan is saved. Without a configured capacity, the plan reports the broker policy's
 // error.
-func TestRealQuota_SavedPlanIsJudgedAgain(t *testing.T) {
+func TestRealStorageLimit_RechecksSavedPlan(t *testing.T) {
 	c := freshReal(t, realService)
 	capacity := capacityFor(7 * servicePartition)
 	c.SetCapacity(t, capacity)
@@ -85,7 +85,7 @@ func TestRealQuota_SavedPlanIsJudgedAgain(t *testing.T) {
 }
 
 // A team with permissions only on its prefix can omit replication_factor, even for its first topic.
-func TestRealQuota_ATeamLeavesReplicasToTheCluster(t *testing.T) {
+func TestRealStorageLimit_TeamUsesDefaultReplicationFactor(t *testing.T) {
 	c := freshSecure(t)
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{
 		Operations: []string{"Create", "Alter", "AlterConfigs", "Delete"}, TopicPrefix: "payments.",

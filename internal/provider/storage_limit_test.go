@@ -21,7 +21,7 @@ import (
 const gibibyte = `config = { "retention.bytes" = 1073741824 }`
 
 // Each topic fits alone, but not both. Only the one that is planned second gets an error.
-func TestQuota_RefusesWhatOnlyTogetherIsTooMuch(t *testing.T) {
+func TestStorageLimit_RejectsSumOverLimit(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 2*5578424320-1, ""))
@@ -37,7 +37,7 @@ func TestQuota_RefusesWhatOnlyTogetherIsTooMuch(t *testing.T) {
 	w.Converge(both)
 }
 
-func TestQuota_WhatItOffersFitsAndNoMore(t *testing.T) {
+func TestStorageLimit_SuggestsLargestValuesThatFit(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "there", 2, map[string]string{"retention.bytes": "1073741824"})
@@ -64,7 +64,7 @@ func TestQuota_WhatItOffersFitsAndNoMore(t *testing.T) {
 }
 
 // Deletions free no storage in the same plan, because Terraform may apply the growth first.
-func TestQuota_RefusesOnlyGrowth(t *testing.T) {
+func TestStorageLimit_RejectsOnlyGrowth(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
@@ -93,7 +93,7 @@ func TestQuota_RefusesOnlyGrowth(t *testing.T) {
 }
 
 // The error suggests a size limit that fits. Existing topics without a size limit can still be changed.
-func TestQuota_RefusesToCreateWhatNothingBounds(t *testing.T) {
+func TestStorageLimit_RejectsNewUnboundedTopic(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	head := withQuota(fake, "kafka", 3*10737418240, "")
@@ -118,7 +118,7 @@ func TestQuota_RefusesToCreateWhatNothingBounds(t *testing.T) {
 
 // The variable can relax or tighten enforcement, and relaxing it causes a warning. Without a capacity, reservations are
 // computed but not enforced.
-func TestQuota_EnvironmentBeatsConfiguration(t *testing.T) {
+func TestStorageLimit_EnvironmentOverridesEnforcement(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	growing := topic("a", 3, gibibyte)
@@ -148,7 +148,7 @@ func TestQuota_EnvironmentBeatsConfiguration(t *testing.T) {
 }
 
 // The total would be too low without the hidden topics. Only the first error has the full explanation.
-func TestQuota_RefusesGrowthWhereTopicsAreHidden(t *testing.T) {
+func TestStorageLimit_RejectsGrowthIfTopicsAreHidden(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "foreign", 1, nil)
@@ -165,7 +165,7 @@ func TestQuota_RefusesGrowthWhereTopicsAreHidden(t *testing.T) {
 }
 
 // The prefix applies to resources and to the data source. A capacity of 5578424320 bytes fits three partitions.
-func TestQuota_TopicPrefixIsABudget(t *testing.T) {
+func TestStorageLimit_TopicPrefix(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "others", 9, map[string]string{"retention.bytes": "1073741824"})
@@ -193,7 +193,7 @@ func TestQuota_TopicPrefixIsABudget(t *testing.T) {
 
 // A replacement is not growth, but a service that is over its limit may reject the create after the delete. Only a
 // taint shows the warning, because Terraform drops warnings from the second plan call of -replace.
-func TestQuota_WarnsThatAReplacementMayNotComeBack(t *testing.T) {
+func TestStorageLimit_WarnsThatRecreationMayFail(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 5578424320, ""))
@@ -206,7 +206,7 @@ func TestQuota_WarnsThatAReplacementMayNotComeBack(t *testing.T) {
 }
 
 // Topics that the apply has already created must not count twice. 6 × 1673527296 is 90 % of 11156848640.
-func TestTopicCountsOnceInApply(t *testing.T) {
+func TestStorageLimit_NoDoubleCountingDuringApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 11156848640, ""))
@@ -221,7 +221,7 @@ func TestTopicCountsOnceInApply(t *testing.T) {
 
 // Without a refresh, an unchanged resource can be larger than its topic. That is not growth, because nothing is
 // applied.
-func TestTopicStaleStateBooksNothing(t *testing.T) {
+func TestStorageLimit_IgnoresStaleState(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
@@ -235,7 +235,7 @@ func TestTopicStaleStateBooksNothing(t *testing.T) {
 
 // A destroy starts with a normal plan, in which a missing topic counts as growth. Both documented workarounds must
 // work.
-func TestTopicDestroyOverLimit(t *testing.T) {
+func TestStorageLimit_DestroyOverLimit(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 5578424320, ""))
@@ -248,7 +248,7 @@ func TestTopicDestroyOverLimit(t *testing.T) {
 }
 
 // A no-op plan sends the same requests for one topic as for forty, and an apply only writes what changes.
-func TestRequests_OneReadingOfTheClusterPerProcess(t *testing.T) {
+func TestRequests_OneSnapshotPerProcess(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<50, ""))
@@ -291,7 +291,7 @@ func TestRequests_OneReadingOfTheClusterPerProcess(t *testing.T) {
 }
 
 // A configuration that lets disks fill up below the limit gets one warning, at the first growth.
-func TestQuota_WarnsOfALimitThatChecksLittle(t *testing.T) {
+func TestStorageLimit_WarnsAboutIneffectiveLimit(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Config: map[string]string{"default.replication.factor": "3"}})
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 100 << 30})

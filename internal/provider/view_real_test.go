@@ -20,7 +20,7 @@ var teamRights = []kafkatest.Grant{
 }
 
 // Kafka silently omits topics that a principal may not describe, so a total of the visible ones would be too low.
-func TestRealView_PartialRefusesGrowthOnly(t *testing.T) {
+func TestRealVisibility_HiddenTopicsBlockOnlyGrowth(t *testing.T) {
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{
 		Name: "others", Partitions: 9, Settings: map[string]string{"retention.bytes": "1073741824"},
@@ -56,7 +56,7 @@ func TestRealView_PartialRefusesGrowthOnly(t *testing.T) {
 }
 
 // The warning is as precise as the principal's permissions allow.
-func TestRealView_DeletionSaysWhatIsLost(t *testing.T) {
+func TestRealVisibility_DeletionReportsAmount(t *testing.T) {
 	c := freshSecure(t)
 	c.SetGrants(t, kafkatest.UserWriter, teamRights...)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
@@ -77,7 +77,7 @@ func TestRealView_DeletionSaysWhatIsLost(t *testing.T) {
 }
 
 // The plan must also fail if the topic could be created but not read back.
-func TestRealView_IncompleteRightsAreFoundAtPlan(t *testing.T) {
+func TestRealVisibility_IncompletePermissionsFailPlan(t *testing.T) {
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "other", Partitions: 1}) // keeps the credentials from being read-only
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))

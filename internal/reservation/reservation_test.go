@@ -103,7 +103,7 @@ func TestDefaults_DifferByPlatform(t *testing.T) {
 	}
 }
 
-func TestOf_UnboundedIsNeverANumber(t *testing.T) {
+func TestOf_Unbounded(t *testing.T) {
 	t.Parallel()
 	for name, in := range map[string]reservation.Topic{
 		"minus one":                     topic(3, 3, -1, gib, mib, "delete"),
@@ -128,7 +128,7 @@ func TestOf_UnboundedIsNeverANumber(t *testing.T) {
 }
 
 // Users often set the maximum value to mean "forever".
-func TestOf_MoreThanKafkaCanCountIsNoLimit(t *testing.T) {
+func TestOf_OverflowIsUnbounded(t *testing.T) {
 	t.Parallel()
 	for want, in := range map[string]reservation.Topic{
 		"no size limit: retention.bytes = 9223372036854775807": topic(1, 1, math.MaxInt64, gib, 10*mib, "delete"),
@@ -144,7 +144,7 @@ func TestOf_MoreThanKafkaCanCountIsNoLimit(t *testing.T) {
 	}
 }
 
-func TestOf_RefusesWhatCannotBeCounted(t *testing.T) {
+func TestOf_RejectsInvalidInput(t *testing.T) {
 	t.Parallel()
 	for want, in := range map[string]reservation.Topic{
 		"partitions must be at least 1":         topic(0, 1, gib, gib, mib, "delete"),
@@ -163,7 +163,7 @@ func TestOf_RefusesWhatCannotBeCounted(t *testing.T) {
 	}
 }
 
-func TestString_IsTheFormulaWithItsNumbers(t *testing.T) {
+func TestString_ShowsCalculation(t *testing.T) {
 	t.Parallel()
 	deleted := topic(3, 2, gib, 512*mib, 10*mib, "delete")
 	compacted := topic(1, 1, gib, 512*mib, 10*mib, "compact")
@@ -191,7 +191,7 @@ func genTopic(t *rapid.T) reservation.Topic {
 		size("retention", 0, 1<<45), size("segment", 1, math.MaxInt32), size("index", 4, math.MaxInt32), policy)
 }
 
-func TestOf_PartsSumToTheWholeAndGrowthIsMonotone(t *testing.T) {
+func TestOf_ComponentsAddUpAndAreMonotonic(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		platform := rapid.SampledFrom(reservation.Platforms()).Draw(t, "platform")
@@ -235,7 +235,7 @@ func TestOf_PartsSumToTheWholeAndGrowthIsMonotone(t *testing.T) {
 	})
 }
 
-func TestFit_TheMostThatFitsAndNoMore(t *testing.T) {
+func TestFitRetention_FindsLargestValue(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		platform := rapid.SampledFrom(reservation.Platforms()).Draw(t, "platform")
@@ -264,7 +264,7 @@ func TestFit_TheMostThatFitsAndNoMore(t *testing.T) {
 	})
 }
 
-func TestParsePlatform_NamesTheChoices(t *testing.T) {
+func TestParsePlatform(t *testing.T) {
 	t.Parallel()
 	for _, platform := range reservation.Platforms() {
 		if got, err := reservation.ParsePlatform(string(platform)); err != nil || got != platform {

@@ -37,7 +37,7 @@ func with(in reservation.Topic, key, value string) reservation.Topic {
 //	4 GiB local, 5 segments:         4294967296 + 1073741824 + 2 × 10485760 × 5   =   5473566720
 //	100 GiB untiered, 101 segments:  107374182400 + 1073741824 + 2118123520       = 110566047744
 //	remote tier, one copy:           107374182400 + 1073741824                    = 108447924224
-func TestOf_ATieredTopicChargesItsLocalTier(t *testing.T) {
+func TestOf_TieredTopicReservesLocalTier(t *testing.T) {
 	t.Parallel()
 	const local, total, remote = 5473566720, 110566047744, 108447924224
 	big := topic(1, 1, 100*gib, gib, 10*mib, "delete")
@@ -81,7 +81,7 @@ func TestOf_ATieredTopicChargesItsLocalTier(t *testing.T) {
 	}
 }
 
-func TestOf_EachTierHasItsOwnBound(t *testing.T) {
+func TestOf_TiersAreBoundedIndependently(t *testing.T) {
 	t.Parallel()
 	const byTotal, byLocal, fourGiB = topicconfig.RetentionBytes, topicconfig.LocalRetentionBytes, "4294967296"
 	endless := topic(1, 1, -1, gib, 10*mib, "delete")
@@ -122,7 +122,7 @@ func TestOf_EachTierHasItsOwnBound(t *testing.T) {
 	}
 }
 
-func TestOf_RefusesTiersThatCannotBeCounted(t *testing.T) {
+func TestOf_InvalidOrHugeTieredSettings(t *testing.T) {
 	t.Parallel()
 	huge, err := reservation.Of(reservation.Kafka, tier(topic(4, 1, 1<<62, gib, mib, "delete"), "1"))
 	if err != nil || huge.Remote != reservation.Unbounded || huge.Unbounded {
@@ -139,7 +139,7 @@ func TestOf_RefusesTiersThatCannotBeCounted(t *testing.T) {
 	}
 }
 
-func TestOf_ALocalLimitNeverReservesMore(t *testing.T) {
+func TestOf_LocalRetentionNeverReservesMore(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		in := genTopic(t)
@@ -164,7 +164,7 @@ func TestOf_ALocalLimitNeverReservesMore(t *testing.T) {
 	})
 }
 
-func TestFitRetention_NamesTheKeyThatLimits(t *testing.T) {
+func TestFitRetention_ReturnsLimitingSetting(t *testing.T) {
 	t.Parallel()
 	base := topic(1, 1, 100*gib, gib, 10*mib, "delete")
 	// This is exactly the reservation of 4 GiB of local retention.
@@ -202,7 +202,7 @@ func TestFitRetention_NamesTheKeyThatLimits(t *testing.T) {
 	}
 }
 
-func TestMax_UnboundedIsAboveEveryNumber(t *testing.T) {
+func TestMax(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		of   []reservation.Amount

@@ -104,7 +104,7 @@ func (b *broker) append(now, bytes int64) {
 }
 
 // The simulated deletion must be within the forecast window, regardless of when the periodic tasks start.
-func TestForecast_TheFirstMessageIsDeletedBetweenTheRuns(t *testing.T) {
+func TestForecast_MatchesSimulatedBroker(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		limit := func(name string, most int64) retention.Limit {

@@ -49,7 +49,7 @@ func walkThrough(t *testing.T) retention.Scenario {
 	}
 }
 
-func TestForecast_TieredStorageSwitchedOnForATopicWithData(t *testing.T) {
+func TestForecast_EnablingTieredStorageOnExistingData(t *testing.T) {
 	t.Parallel()
 	full := int64(1<<30) * 1000 / 49710
 	got := retention.Forecast(walkThrough(t)).Segments[0].When
@@ -66,7 +66,7 @@ func TestForecast_TieredStorageSwitchedOnForATopicWithData(t *testing.T) {
 }
 
 // From Kafka 3.7, a retention check rolls an idle active segment. Earlier versions keep it forever (KAFKA-15047).
-func TestForecast_AnIdleTieredSegment(t *testing.T) {
+func TestForecast_IdleTieredSegment(t *testing.T) {
 	t.Parallel()
 	s := walkThrough(t)
 	s.Stop = hour
@@ -80,7 +80,7 @@ func TestForecast_AnIdleTieredSegment(t *testing.T) {
 	}
 }
 
-func TestForecast_BothEndsOfAnUnknownRate(t *testing.T) {
+func TestForecast_UnknownRateRangesFromBusyToIdle(t *testing.T) {
 	t.Parallel()
 	for _, tt := range []struct {
 		rules            retention.Rules

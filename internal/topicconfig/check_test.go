@@ -218,7 +218,7 @@ var facts = []struct {
 	}},
 }
 
-func TestMessages_OfEveryRule(t *testing.T) {
+func TestMessages_RuleBoundaries(t *testing.T) {
 	t.Parallel()
 	var messages []problem.Problem
 	shown := map[string]bool{}
@@ -286,7 +286,7 @@ func TestCheck_UnknownAndUnchangedValues(t *testing.T) {
 	}
 }
 
-func TestCheck_SilentWhereSegmentsAreTheServices(t *testing.T) {
+func TestCheck_NoSegmentAdviceIfServiceFixesSegments(t *testing.T) {
 	t.Parallel()
 	rules := topicconfig.ApsaraMQRules()
 	service := topicconfig.Tiering{Service: &rules}
@@ -336,7 +336,7 @@ func (d drawn) kafkaTakes() bool {
 	return true
 }
 
-func TestCheck_RefusesLocalRetentionExactlyWhereKafkaDoes(t *testing.T) {
+func TestCheck_LocalRetentionMatchesKafka(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		d := draw(t)
@@ -367,7 +367,7 @@ var choices = map[string]string{
 }
 
 // A suggested value must fix its problem without causing a new error.
-func TestCheck_OfferedValuesWork(t *testing.T) {
+func TestCheck_SuggestedValuesAreValid(t *testing.T) {
 	t.Parallel()
 	eventStreams, express := topicconfig.EventStreamsRules(), topicconfig.MSKExpressRules()
 	rapid.Check(t, func(t *rapid.T) {

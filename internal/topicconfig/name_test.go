@@ -11,7 +11,7 @@ import (
 )
 
 // The cases follow Topic.java, Apache Kafka 4.4.
-func TestCheckName_TakesWhatKafkaTakes(t *testing.T) {
+func TestCheckName_MatchesKafka(t *testing.T) {
 	t.Parallel()
 	longest := strings.Repeat("x", 249)
 	for _, name := range []string{"a", "123", "-x", "billing.DataStaged", "...", "__offsets", longest} {
@@ -36,7 +36,7 @@ func TestIsInternal(t *testing.T) {
 	}
 }
 
-func TestNearest_OnlyWhatIsReallyNear(t *testing.T) {
+func TestNearest_SuggestsOnlyCloseMatches(t *testing.T) {
 	t.Parallel()
 	keys := topicconfig.KafkaDefaults().Keys()
 	for key, want := range map[string]string{
@@ -90,7 +90,7 @@ func TestVersion(t *testing.T) {
 }
 
 // Topic.hasCollision, Apache Kafka 4.4.
-func TestMetricName_IsSharedByNamesThatCollide(t *testing.T) {
+func TestMetricName_Collisions(t *testing.T) {
 	t.Parallel()
 	for names, collide := range map[[2]string]bool{
 		{"shop.orders", "shop_orders"}: true,

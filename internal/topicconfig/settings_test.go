@@ -16,7 +16,7 @@ import (
 )
 
 // The boundaries come from LogConfig.java and CompressionType.java, Apache Kafka 4.4.
-func TestValidate_RefusesWhatNoKafkaTakesAndNothingElse(t *testing.T) {
+func TestValidate_Boundaries(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ key, allowed, refused, want string }{
 		{"compression.gzip.level", "-1", "0", "-1, or from 1 to 9"},
@@ -77,7 +77,7 @@ func TestValidate_RefusesWhatNoKafkaTakesAndNothingElse(t *testing.T) {
 	}
 }
 
-func TestKafkaDefaults(t *testing.T) {
+func TestKafkaDefaults_AreValidAndNormalized(t *testing.T) {
 	t.Parallel()
 	defaults := topicconfig.KafkaDefaults()
 	if errs := defaults.Validate(); len(errs) != 0 {
@@ -90,7 +90,7 @@ func TestKafkaDefaults(t *testing.T) {
 	}
 }
 
-func TestEqual_ByMeaningHoweverWritten(t *testing.T) {
+func TestEqual_IgnoresSpelling(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		key, a, b string
@@ -120,7 +120,7 @@ func TestEqual_ByMeaningHoweverWritten(t *testing.T) {
 	}
 }
 
-func TestNormalize_IsStable(t *testing.T) {
+func TestNormalize_IsIdempotent(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		spec := rapid.SampledFrom(topicconfig.Specs()).Draw(t, "spec")
@@ -139,7 +139,7 @@ func TestNormalize_IsStable(t *testing.T) {
 	})
 }
 
-func TestDiff_HoldsRealDifferencesOnly(t *testing.T) {
+func TestDiff_OmitsEquivalentValues(t *testing.T) {
 	t.Parallel()
 	from := topicconfig.Settings{"retention.ms": "1000", "segment.ms": "20000", "min.cleanable.dirty.ratio": "0.5"}
 	to := topicconfig.Settings{"retention.ms": " 1000", "min.cleanable.dirty.ratio": "0.50", "segment.bytes": "1048576"}
@@ -152,7 +152,7 @@ func TestDiff_HoldsRealDifferencesOnly(t *testing.T) {
 	}
 }
 
-func TestCheckAs_ReadsAsTheClusterDeclares(t *testing.T) {
+func TestCheckAs_UsesDeclaredType(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		as                 topicconfig.Type

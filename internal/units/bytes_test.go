@@ -30,7 +30,7 @@ func TestParseBytes_WholeBytesAndIECUnits(t *testing.T) {
 	}
 }
 
-func TestParseBytes_RefusesWithAHint(t *testing.T) {
+func TestParseBytes_ErrorsSuggestFix(t *testing.T) {
 	t.Parallel()
 	for text, hint := range map[string]string{
 		"": "empty", "   ": "empty", "10GB": "GiB", "10G": "GiB", "10M": "MiB", "1kb": "KiB",
@@ -63,7 +63,7 @@ func TestFormatBytes_LargestExactUnit(t *testing.T) {
 	}
 }
 
-func TestFormatBytes_ParsesBackToTheSameNumber(t *testing.T) {
+func TestFormatBytes_RoundTrip(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		n := rapid.Int64Min(0).Draw(t, "n") >> rapid.IntRange(0, 62).Draw(t, "shift")
@@ -75,7 +75,7 @@ func TestFormatBytes_ParsesBackToTheSameNumber(t *testing.T) {
 }
 
 // Rounding up would show 89.95 as 90.0, which misleads when it is compared with a limit.
-func TestReadable_CutsAndNeverRoundsUp(t *testing.T) {
+func TestReadable_Truncates(t *testing.T) {
 	t.Parallel()
 	for n, want := range map[int64]string{
 		0: "0 B", 1023: "1,023 B", 1<<30 - 1: "1,023.9 MiB", 1 << 30: "1.0 GiB", 1673527296: "1.5 GiB",

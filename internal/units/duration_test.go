@@ -12,7 +12,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-func TestReadableMs_TellsEveryPart(t *testing.T) {
+func TestReadableMs_IsExact(t *testing.T) {
 	t.Parallel()
 	for ms, want := range map[int64]string{
 		0:             "0 ms",
@@ -33,7 +33,7 @@ func TestReadableMs_TellsEveryPart(t *testing.T) {
 	}
 }
 
-func TestParseMs_ReadsWhatPeopleWrite(t *testing.T) {
+func TestParseMs(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]int64{
 		"0": 0, "604800000": 604_800_000, "7d": 604_800_000, " 7 d ": 604_800_000, "1d12h": 129_600_000,
@@ -53,7 +53,7 @@ func TestParseMs_ReadsWhatPeopleWrite(t *testing.T) {
 	}
 }
 
-func TestParseMs_ReadsBackWhatIsPrinted(t *testing.T) {
+func TestParseMs_RoundTrip(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		ms := rapid.Int64Range(0, math.MaxInt64).Draw(t, "ms")

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-func TestCommittedFiguresAreDrawnByThisCommand(t *testing.T) {
+func TestFigures_AreUpToDate(t *testing.T) {
 	t.Parallel()
 
 	const folder = "../../../docs/images/"
