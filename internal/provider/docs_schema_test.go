@@ -16,9 +16,9 @@ import (
 	"github.com/hashicorp/hcl/v2/hclsyntax"
 )
 
-// Every name in an example or on a page is in the schemas, also where Terraform does not look: in objects, and, up to
-// Docs_NamesMatchSchemas
-func TestDocs_NamesAreInTheSchemas(t *testing.T) {
+// Checks the names in all examples, including those that Terraform does not: attributes of objects, import identities
+// (up to 1.11) and list blocks (up to 1.13).
+func TestDocs_NamesMatchSchemas(t *testing.T) {
 	t.Parallel()
 	texts := map[string]string{}
 	for _, page := range pages() {
