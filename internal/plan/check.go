@@ -18,12 +18,12 @@ import (
 // Check validates a change against all rules that need no request to the cluster.
 func (c *Cluster) Check(change Change) []problem.Problem {
 	problems := slices.Concat(
-		c.checkName(change),
-		c.checkInternal(change),
-		c.checkCounts(change),
-		c.checkInSync(change),
-		c.checkService(change),
-		c.checkDeclared(change),
+		checkInternalName(change),
+		checkInternal(c, change),
+		checkCounts(c, change),
+		checkMinInSyncReplicas(c, change),
+		checkService(c, change),
+		checkDeclared(c, change),
 	)
 	if change.After.Unknown["config"] {
 		return problems
@@ -81,7 +81,7 @@ func explainUnlisted(problems []problem.Problem, change Change, after State) []p
 }
 
 // checkCounts validates the partition count and the replication factor.
-func (c *Cluster) checkCounts(change Change) []problem.Problem {
+func checkCounts(c *Cluster, change Change) []problem.Problem {
 	var problems []problem.Problem
 	name, partitions, replicas := change.After.Name, change.After.Partitions, change.After.ReplicationFactor
 	brokers := int64(len(c.BrokerIDs))
@@ -108,9 +108,10 @@ func (c *Cluster) checkCounts(change Change) []problem.Problem {
 		name, has, partitions))
 }
 
-// checkInSync warns if min.insync.replicas exceeds the replication factor. Kafka 3.7 and later cap it (KAFKA-15583), so
+// checkMinInSyncReplicas warns if min.insync.replicas exceeds the replication factor. Kafka 3.7 and later cap it
+// (KAFKA-15583), so
 // an inherited value is harmless there.
-func (c *Cluster) checkInSync(change Change) []problem.Problem {
+func checkMinInSyncReplicas(c *Cluster, change Change) []problem.Problem {
 	const key = topicconfig.MinInsyncReplicas
 	if !change.changesReplicas() && !keysOf(change.Settings)[key] || change.After.Unknown[key] {
 		return nil
@@ -149,7 +150,7 @@ var (
 
 // checkService checks a change against the service's documented restrictions. It only warns, because the documentation
 // may be out of date.
-func (c *Cluster) checkService(change Change) []problem.Problem {
+func checkService(c *Cluster, change Change) []problem.Problem {
 	rules, service := service(c.Platform)
 	if rules == nil {
 		return nil
@@ -188,7 +189,7 @@ var dropped = map[string]string{
 }
 
 // checkDeclared rejects settings that the cluster does not list.
-func (c *Cluster) checkDeclared(change Change) []problem.Problem {
+func checkDeclared(c *Cluster, change Change) []problem.Problem {
 	if rules, _ := service(c.Platform); rules != nil || len(c.Declared) == 0 {
 		return nil // hosted services are checked against their documented settings
 	}
@@ -204,7 +205,7 @@ func (c *Cluster) checkDeclared(change Change) []problem.Problem {
 
 		name, value := change.After.Name, change.Settings.Set[key]
 		_, known := topicconfig.SpecOf(key)
-		reason := "is not a Kafka topic setting." + c.meant(key, value)
+		reason := "is not a Kafka topic setting." + suggestSetting(c, key, value)
 		if instead := dropped[key]; instead != "" {
 			reason = "was removed in Kafka 4.0. " + instead
 		} else if known {
@@ -216,8 +217,8 @@ func (c *Cluster) checkDeclared(change Change) []problem.Problem {
 	return problems
 }
 
-// meant suggests a replacement for an unknown setting.
-func (c *Cluster) meant(key, value string) string {
+// suggestSetting suggests a replacement for an unknown setting.
+func suggestSetting(c *Cluster, key, value string) string {
 	if right, translated, ok := topicconfig.TopicKey(key, value); ok {
 		return fmt.Sprintf(" It is a broker setting. The topic-level equivalent is:\n  %q = %q", right, translated)
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// checkName rejects creating an internal topic.
-func (c *Cluster) checkName(change Change) []problem.Problem {
+// checkInternalName rejects creating an internal topic.
+func checkInternalName(change Change) []problem.Problem {
 	name := change.After.Name
 	if change.Before != nil || !topicconfig.IsInternal(name) {
 		return nil
@@ -40,7 +40,7 @@ func (c *Cluster) belongsToKafka(name string) bool {
 }
 
 // checkInternal rejects changes to an internal topic that lose offsets, transactions or other topics' remote data.
-func (c *Cluster) checkInternal(change Change) []problem.Problem {
+func checkInternal(c *Cluster, change Change) []problem.Problem {
 	name := change.After.Name
 	if change.Before == nil || !c.belongsToKafka(name) {
 		return nil
@@ -87,7 +87,7 @@ func outlives(settings topicconfig.Settings, limit retention.Limit) bool {
 
 // checkInternalTiering rejects tiered storage on an internal topic (UnifiedLog.isRemoteLogEnabled, Apache Kafka 4.4),
 // and warns about remote data that would outlive its metadata.
-func (c *Cluster) checkInternalTiering(change topicconfig.TieredChange, after State) []problem.Problem {
+func checkInternalTiering(c *Cluster, change topicconfig.TieredChange, after State) []problem.Problem {
 	if !after.Settings.IsTiered() {
 		return nil
 	}

@@ -93,7 +93,7 @@ func (c *Cluster) checkTiering(change topicconfig.TieredChange, before, after St
 	tiering := c.Tiering
 	tiering.Login, tiering.MSK = c.Login, c.Platform == reservation.MSK
 	tiering.Service, _ = service(c.Platform)
-	return append(c.checkInternalTiering(change, after), tiering.Check(change)...)
+	return append(checkInternalTiering(c, change, after), tiering.Check(change)...)
 }
 
 // keysOf returns the keys that a change sets or removes.

@@ -26,7 +26,7 @@ var adviceRules = []func(*check) *advice{
 }
 
 // advise reports the effects that this change causes or worsens.
-func (c *check) advise() {
+func advise(c *check) {
 	before := &check{Tiering: c.Tiering, TieredChange: TieredChange{
 		After: c.Before, Own: c.OwnBefore, Load: c.LoadBefore,
 	}}

@@ -79,23 +79,30 @@ const Partitions = "partitions"
 // Throughput stands for the topic's write rate in [TieredChange.Changed]. It is not a Kafka setting.
 const Throughput = "throughput_bytes_per_second"
 
+// changeRules run in this order, which is also the order of problems of equal severity.
+var changeRules = []func(*check){
+	checkClusterSupport,
+	checkCleanupPolicy,
+	checkSettingVersions,
+	checkSegmentSize,
+	checkIndexSize,
+	checkMSKRestrictions,
+	checkLocalRetention,
+	checkCopyDisabled,
+	checkCopyLag,
+	checkDisabling,
+	checkMSKLocalRetention,
+	checkRetentionUnit,
+	advise,
+}
+
 // Check validates a change against the tiered storage and segment rules, and returns the problems by severity. If there
 // are errors, it omits the warnings, because the change will not be applied.
 func (t Tiering) Check(change TieredChange) []problem.Problem {
 	c := &check{Tiering: t, TieredChange: change}
-	c.cluster()
-	c.cleanupPolicy()
-	c.newKeys()
-	c.segmentSize()
-	c.indexSize()
-	c.amazonMSK()
-	c.localRetention()
-	c.copyDisabled()
-	c.copyLag()
-	c.switchedOff()
-	c.localOnMSK()
-	c.retentionInSeconds()
-	c.advise()
+	for _, rule := range changeRules {
+		rule(c)
+	}
 
 	slices.SortStableFunc(c.problems, func(a, b problem.Problem) int { return cmp.Compare(a.Severity, b.Severity) })
 	if i := slices.IndexFunc(c.problems, func(p problem.Problem) bool { return p.Severity != problem.Error }); i > 0 {

@@ -13,9 +13,10 @@ const (
 	yearMs            = 365 * dayMs
 )
 
-// segmentSize checks the minimum of Kafka 4.1, whose brokers do not even start if an existing topic is below it. The
+// checkSegmentSize checks the minimum of Kafka 4.1, whose brokers do not even start if an existing topic is below it.
+// The
 // 4.0 upgrade notes announce that minimum, but 4.0 still accepts 14 bytes. Hosted services have their own limits.
-func (c *check) segmentSize() {
+func checkSegmentSize(c *check) {
 	segment, ok := c.number(SegmentBytes)
 	if !ok || segment >= LeastSegmentBytes || c.Service != nil || c.MSK && c.tiered() {
 		return
@@ -33,9 +34,10 @@ func (c *check) segmentSize() {
 	}
 }
 
-// indexSize is stricter than Kafka, which accepts 4 bytes. An index below 12 bytes has no room for a time index entry,
+// checkIndexSize is stricter than Kafka, which accepts 4 bytes. An index below 12 bytes has no room for a time index
+// entry,
 // so every append would roll a segment (TimeIndex.java, Apache Kafka 4.4).
-func (c *check) indexSize() {
+func checkIndexSize(c *check) {
 	if index, ok := c.number(SegmentIndexBytes); ok && index < timeEntryBytes {
 		c.errorf("segment.index.bytes is too small", keys{SegmentIndexBytes},
 			"has %s, which is less than one index entry (12 bytes).%s",
@@ -43,9 +45,10 @@ func (c *check) indexSize() {
 	}
 }
 
-// localOnMSK warns that Amazon MSK before Kafka 3.9 keeps enforcing local retention after tiered storage is disabled.
+// checkMSKLocalRetention warns that Amazon MSK before Kafka 3.9 keeps enforcing local retention after tiered storage is
+// disabled.
 // Later versions use the total retention (MSK Developer Guide, disabling tiered storage on a topic).
-func (c *check) localOnMSK() {
+func checkMSKLocalRetention(c *check) {
 	for _, d := range dimensions {
 		local, total, ok := c.numbers(d.local, d.total)
 		if ok && c.MSK && c.wasTiered() && c.untiered() && !c.Version.AtLeast(3, 9) &&
@@ -57,8 +60,8 @@ func (c *check) localOnMSK() {
 	}
 }
 
-// retentionInSeconds warns about a retention that is whole days in seconds, but less than an hour in milliseconds.
-func (c *check) retentionInSeconds() {
+// checkRetentionUnit warns about a retention that is whole days in seconds, but less than an hour in milliseconds.
+func checkRetentionUnit(c *check) {
 	policy, _ := c.policy()
 	for _, key := range []string{RetentionMs, LocalRetentionMs} {
 		applies := c.copies() || key == RetentionMs && policy.Delete

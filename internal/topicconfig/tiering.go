@@ -30,9 +30,10 @@ var (
 	dimensions = []dimension{byTime, bySize}
 )
 
-// cluster checks that the cluster supports tiered storage. In KRaft, the controllers' configuration decides, which can
+// checkClusterSupport checks that the cluster supports tiered storage. In KRaft, the controllers' configuration
+// decides, which can
 // differ from what DescribeConfigs reports for a broker.
-func (c *check) cluster() {
+func checkClusterSupport(c *check) {
 	switch {
 	case c.predatesTiering():
 		overrides := slices.DeleteFunc(TieredKeys(), func(key string) bool { return !c.Own[key] })
@@ -60,10 +61,11 @@ func (t Tiering) predatesTiering() bool {
 	return t.Version.Before(3, 6) && !backported
 }
 
-// cleanupPolicy rejects compaction on a tiered topic, even in combination with delete. Kafka 4.1 also rejects an empty
+// checkCleanupPolicy rejects compaction on a tiered topic, even in combination with delete. Kafka 4.1 also rejects an
+// empty
 // policy. According to KIP-1161, an empty policy keeps remote data forever from 4.2 on, but 4.4 still deletes it
 // (RLMExpirationTask).
-func (c *check) cleanupPolicy() {
+func checkCleanupPolicy(c *check) {
 	policy, ok := c.policy()
 	about := keys{CleanupPolicy, RemoteStorageEnable}
 	const emptyPolicy = "Tiered topic has an empty cleanup.policy"
@@ -84,9 +86,10 @@ func (c *check) cleanupPolicy() {
 	}
 }
 
-// newKeys rejects settings that the cluster's version does not support. If the change disables tiered storage,
+// checkSettingVersions rejects settings that the cluster's version does not support. If the change disables tiered
+// storage,
 // [checkDisabling] gives a better error for remote.log.delete.on.disable.
-func (c *check) newKeys() {
+func checkSettingVersions(c *check) {
 	for _, key := range []string{RemoteLogCopyDisable, RemoteLogDeleteOnDisable, RemoteCopyLagMs, RemoteCopyLagBytes} {
 		since := KeySince(key)
 		switch {
@@ -109,9 +112,10 @@ func (t Tiering) lacks(since Version) bool {
 // tiered storage and its topic-level configuration.
 var leastOnMSK = map[string]int64{SegmentBytes: 48 << 20, SegmentMs: 10 * minuteMs, RetentionMs: 3 * dayMs}
 
-// amazonMSK checks Amazon MSK's additional rules for tiered topics. They are only warnings, because the documentation
+// checkMSKRestrictions checks Amazon MSK's additional rules for tiered topics. They are only warnings, because the
+// documentation
 // is ambiguous in places and the service enforces them itself.
-func (c *check) amazonMSK() {
+func checkMSKRestrictions(c *check) {
 	if !c.MSK {
 		return
 	}
@@ -147,8 +151,8 @@ func (c *check) amazonMSK() {
 	}
 }
 
-// localRetention checks that local retention does not exceed the total. On Amazon MSK it must be strictly less.
-func (c *check) localRetention() {
+// checkLocalRetention checks that local retention does not exceed the total. On Amazon MSK it must be strictly less.
+func checkLocalRetention(c *check) {
 	for _, d := range dimensions {
 		local, total, ok := c.numbers(d.local, d.total)
 		most := c.mostLocal(total)
@@ -182,8 +186,9 @@ func (c *check) mostLocal(total int64) int64 {
 	return total - 1
 }
 
-// copyDisabled requires local retention to be -2 or equal to the total if copying is disabled (KIP-950, Kafka 3.9).
-func (c *check) copyDisabled() {
+// checkCopyDisabled requires local retention to be -2 or equal to the total if copying is disabled (KIP-950, Kafka
+// 3.9).
+func checkCopyDisabled(c *check) {
 	if !c.stopped() {
 		return
 	}
@@ -199,8 +204,8 @@ func (c *check) copyDisabled() {
 	}
 }
 
-// copyLag requires segments to be copied before their local retention ends (KIP-1241, Kafka 4.4).
-func (c *check) copyLag() {
+// checkCopyLag requires segments to be copied before their local retention ends (KIP-1241, Kafka 4.4).
+func checkCopyLag(c *check) {
 	for _, d := range dimensions {
 		lag, ok := c.number(d.lag)
 		limit, okLimit := c.localLimit(d)
@@ -226,12 +231,12 @@ func (c *check) localLimit(d dimension) (int64, bool) {
 	return max(min(local, c.mostLocal(total)), 0), ok
 }
 
-// switchedOff requires consent to disable tiered storage, which deletes the remote data (KIP-950, Kafka 3.9). A flag
+// checkDisabling requires consent to disable tiered storage, which deletes the remote data (KIP-950, Kafka 3.9). A flag
 // left on the topic by an earlier change is not consent.
 //
 // Older versions accept the change but orphan the remote data, so the provider rejects it there. Amazon MSK supports
 // disabling in all its versions, through its own setting.
-func (c *check) switchedOff() {
+func checkDisabling(c *check) {
 	if !c.wasTiered() || !c.untiered() {
 		return
 	}
@@ -261,13 +266,14 @@ func (c *check) switchedOff() {
 			ways = slices.Delete(ways, 1, 2)
 		}
 		c.errorf("Disabling tiered storage deletes remote data", about,
-			"loses %s if tiered storage is disabled.\n%s", c.onlyRemote(), strings.Join(ways, "\n"))
+			"loses %s if tiered storage is disabled.\n%s", describeRemoteOnlyData(c), strings.Join(ways, "\n"))
 	}
 }
 
-// onlyRemote describes the data that is only in the remote tier, based on the current settings. If copying is already
+// describeRemoteOnlyData describes the data that is only in the remote tier, based on the current settings. If copying
+// is already
 // disabled, they give no boundary.
-func (c *check) onlyRemote() string {
+func describeRemoteOnlyData(c *check) string {
 	var lost []string
 	was := check{Tiering: c.Tiering, TieredChange: TieredChange{After: c.Before}}
 	for _, d := range dimensions {
