@@ -25,10 +25,13 @@ func readClusterArgument(argument types.Dynamic) (reservation.Platform, topiccon
 	if err != nil {
 		return "", nil, err
 	}
-	platform := reservation.Kafka
-	if name, given, err := textOf("platform", attributes["platform"]); err != nil {
+	name, given, err := textOf("platform", attributes["platform"])
+	if err != nil {
 		return "", nil, err
-	} else if given {
+	}
+
+	platform := reservation.Kafka
+	if given {
 		if platform, err = reservation.ParsePlatform(name); err != nil {
 			return "", nil, fmt.Errorf("platform: %w", err)
 		}
@@ -66,11 +69,7 @@ func readTopicArgument(
 		return topic, nil
 	}
 	topic.ReplicationFactor, err = countArgument(
-		"replication_factor",
-		attributes,
-		topicconfig.DefaultReplicationFactor,
-		defaults,
-	)
+		"replication_factor", attributes, topicconfig.DefaultReplicationFactor, defaults)
 	return topic, err
 }
 
@@ -87,11 +86,8 @@ func countArgument(
 	}
 	if !given || name == "replication_factor" && text == fmt.Sprint(tfvalue.ClusterDefault) {
 		if text, given = defaults[defaultKey]; !given {
-			return 0, fmt.Errorf(
-				"%s is missing: set it in the topic, or %q in the cluster's defaults",
-				name,
-				defaultKey,
-			)
+			return 0, fmt.Errorf("%s is missing: set it in the topic, or %q in the cluster's defaults",
+				name, defaultKey)
 		}
 	}
 	count, err := topicconfig.Settings{name: text}.Integer(name)

@@ -99,7 +99,8 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 		s.BytesPerSecond = max(1, *assumed.BytesPerSecond/partitions)
 	}
 	if r.given("stop") {
-		if s.Stop = stop.UnixMilli(); s.Stop <= s.Start {
+		s.Stop = stop.UnixMilli()
+		if s.Stop <= s.Start {
 			r.fail("stop", errors.New("must be after start"))
 		}
 	}

@@ -63,7 +63,8 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 			}
 		})
 	}
-	if writers.Wait(); t.Failed() {
+	writers.Wait()
+	if t.Failed() {
 		return
 	}
 	states, all := map[string]plan.State{}, real.Admin(t)
@@ -169,7 +170,8 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 			}
 		})
 	}
-	if writers.Wait(); t.Failed() {
+	writers.Wait()
+	if t.Failed() {
 		return
 	}
 	all := real.Admin(t)
@@ -195,7 +197,10 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 		t.Helper()
 		if got == nil {
 			t.Errorf("%s is not known", what)
-		} else if t.Logf("%s: %d, want %.1f", what, *got, want); math.Abs(float64(*got)-want) > want*0.05 {
+			return
+		}
+		t.Logf("%s: %d, want %.1f", what, *got, want)
+		if math.Abs(float64(*got)-want) > want*0.05 {
 			t.Errorf("%s is wrong", what)
 		}
 	}

@@ -116,7 +116,8 @@ func TestMessages_InternalTopics(t *testing.T) {
 		{"orders", 3, tiered + "retention.ms=-1", "outlives its metadata"},
 	} {
 		problems := c.Check(changeOf(c, test.topic, test.partitions, test.after))
-		if all = append(all, problems...); !strings.Contains(fmt.Sprint(problems), test.want) {
+		all = append(all, problems...)
+		if !strings.Contains(fmt.Sprint(problems), test.want) {
 			t.Errorf("%+v: %v", test, problems)
 		}
 	}

@@ -31,14 +31,8 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 	t.Parallel()
 	const tiers, compact = "remote.storage.enable=true ", "cleanup.policy=compact"
 	full := measurement.Offsets{Recent: 600, End: 1000}
-	young, gone := measurement.Offsets{
-		End: 1000,
-	}, measurement.Offsets{
-		Start:      1000,
-		LocalStart: 1000,
-		Recent:     1000,
-		End:        1000,
-	}
+	young := measurement.Offsets{End: 1000}
+	gone := measurement.Offsets{Start: 1000, LocalStart: 1000, Recent: 1000, End: 1000}
 	remote := measurement.Offsets{LocalStart: 9, Recent: 9, RemoteEnd: 9, End: 9}
 	// A quarter is left on the broker, so the whole is 40 GiB.
 	most := measurement.Offsets{LocalStart: 750, Recent: 600, RemoteEnd: 900, End: 1000}
@@ -180,15 +174,9 @@ func TestLoss_WarnsIfKafkaDeletesRecords(t *testing.T) {
 		ms, bytes := limit.Draw(t, "ms"), limit.Draw(t, "bytes")
 		newMs, newBytes := limit.Draw(t, "new ms"), limit.Draw(t, "new bytes")
 		segments = survivors(segments, ms, bytes)
-		goes, size, at := len(
-			survivors(segments, newMs, newBytes),
-		) < len(
-			segments,
-		), int64(
-			0,
-		), measurement.Offsets{
-			Recent: -1,
-		}
+		goes := len(survivors(segments, newMs, newBytes)) < len(segments)
+
+		size, at := int64(0), measurement.Offsets{Recent: -1}
 		for _, s := range segments {
 			size += s.bytes
 			for _, age := range s.ages {

@@ -110,7 +110,8 @@ func (d *reservedStorageDataSource) check(
 		if !hasError(found) {
 			found = append(found, checker.Check(name)...)
 		}
-		if problems = append(problems, found...); hasError(found) {
+		problems = append(problems, found...)
+		if hasError(found) {
 			return problems
 		}
 	}

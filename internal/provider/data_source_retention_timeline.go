@@ -158,8 +158,9 @@ func (d *retentionTimelineDataSource) Read(
 	input, err := functions.ReadTimeline(inputs, assumed)
 	if err != nil {
 		at := path.Empty()
-		if refused := (*functions.TimelineError)(nil); errors.As(err, &refused) {
-			at = path.Root(refused.Input)
+		var invalid *functions.TimelineError
+		if errors.As(err, &invalid) {
+			at = path.Root(invalid.Input)
 		}
 		resp.Diagnostics.AddAttributeError(at, "Retention timeline cannot be computed", err.Error()+".")
 		return

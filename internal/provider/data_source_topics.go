@@ -138,11 +138,8 @@ func (d *topicsDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		c = newCluster(d.session.settings, snapshot, kafka.Capabilities{})
 	}
 	names := filter.choose(c, c.snapshot.TopicNames())
-	model.Names, model.UnreadableTopics = tfvalue.Strings(
-		names,
-	), tfvalue.Strings(
-		filter.choose(c, c.snapshot.UnreadableNames()),
-	)
+	model.Names = tfvalue.Strings(names)
+	model.UnreadableTopics = tfvalue.Strings(filter.choose(c, c.snapshot.UnreadableNames()))
 	model.Topics = make(map[string]foundTopicModel, len(names))
 	for _, name := range names {
 		topic := c.snapshot.Topics[name]

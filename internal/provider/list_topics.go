@@ -69,15 +69,8 @@ func (r *topicListResource) List(ctx context.Context, req list.ListRequest, stre
 }
 
 func (r *tieredStorageListResource) List(ctx context.Context, req list.ListRequest, stream *list.ListResultsStream) {
-	listTopics(
-		ctx,
-		r.session,
-		req,
-		stream,
-		"topic",
-		(*tieredStorageModel).fill,
-		func(topic kafka.Topic) bool { return topic.Effective().IsTiered() },
-	)
+	isTiered := func(topic kafka.Topic) bool { return topic.Effective().IsTiered() }
+	listTopics(ctx, r.session, req, stream, "topic", (*tieredStorageModel).fill, isTiered)
 }
 
 // listTopics streams the matching topics, sorted by name. Each result has an identity and, if Terraform requests it,
@@ -131,11 +124,13 @@ func (s *session) selectTopics(ctx context.Context, req list.ListRequest) (*clus
 		return nil, nil, diags
 	}
 	c, problems := s.openForReading(ctx)
-	if diags.Append(problems...); diags.HasError() {
+	diags.Append(problems...)
+	if diags.HasError() {
 		return nil, nil, diags
 	}
 	filter, problems := newTopicFilter(config.NamePrefix, config.NameRegex, config.IncludeInternal)
-	if diags.Append(problems...); diags.HasError() {
+	diags.Append(problems...)
+	if diags.HasError() {
 		return nil, nil, diags
 	}
 	if hidden := filter.choose(c, c.snapshot.UnreadableNames()); len(hidden) > 0 {

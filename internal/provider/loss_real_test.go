@@ -65,7 +65,8 @@ func randomLoss(r *rand.Rand, i int) lossCase {
 	for range []int{0, 25, 30}[r.IntN(3)] {
 		c.ages = append(c.ages, pause+time.Duration(r.Int64N(int64(30*24*time.Hour))))
 	}
-	if c.ordered = r.IntN(3) > 0; c.ordered {
+	c.ordered = r.IntN(3) > 0
+	if c.ordered {
 		slices.SortFunc(c.ages, func(a, b time.Duration) int { return cmp.Compare(b, a) })
 	}
 	if len(c.ages) > 0 && r.IntN(4) == 0 {
@@ -172,9 +173,10 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 		if amount := upTo.FindStringSubmatch(said); amount != nil {
 			n, _ := strconv.ParseFloat(amount[1], 64)
 			unit, err := units.ParseBytes("1 " + amount[2])
-			if most = (n + 0.1) * float64(unit); err != nil {
+			if err != nil {
 				t.Fatal(err)
 			}
+			most = (n + 0.1) * float64(unit)
 		}
 		now := c.AwaitOffsets(t, one.name, 0, func(o kafkatest.Offsets) bool {
 			return o.Earliest > start || most <= 11*lossRecord

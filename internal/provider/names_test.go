@@ -43,6 +43,8 @@ type readdressing struct {
 	taint    string   // the address to taint first
 	replaced string   // a topic that is intentionally replaced
 	legal    bool     // the apply must succeed
+
+	createBeforeDestroy bool
 }
 
 // change makes a random change.
@@ -85,33 +87,33 @@ func (a *addresses) change(random *rand.Rand, kind string, step int) readdressin
 	case 8:
 		return readdressing{what: "-replace", options: []string{"-replace=" + address}, replaced: topic, legal: true}
 	case 9:
-		return readdressing{what: "taint before destroy", taint: address, more: " ", replaced: topic}
+		return readdressing{what: "taint before destroy", taint: address, createBeforeDestroy: true, replaced: topic}
 	case 10:
 		return readdressing{
-			what:     "-replace before destroy",
-			options:  []string{"-replace=" + address},
-			more:     " ",
-			replaced: topic,
+			what:                "-replace before destroy",
+			options:             []string{"-replace=" + address},
+			createBeforeDestroy: true,
+			replaced:            topic,
 		}
 	}
 	a.blocks[block] = fmt.Sprintf("new%d", step)
 	return readdressing{what: "another topic", legal: true}
 }
 
-// write writes the configuration, with more appended. A single space instead enables create_before_destroy.
-func (a addresses) write(w *tftest.Workspace, kind, more string) {
+// write writes the configuration, including the blocks that a change needs.
+func (a addresses) write(w *tftest.Workspace, kind string, change readdressing) {
 	w.T.Helper()
 	argument, body := "name", ""
 	if kind != topicKind {
 		argument, body = "topic", consents
 	}
-	if more == " " {
+	if change.createBeforeDestroy {
 		body += "\n  lifecycle {\n    create_before_destroy = true\n  }"
 	}
 	one := func(label, repeated, topic string) string {
 		return fmt.Sprintf("resource %q %q {\n  %s\n  %s = %s%s\n}\n", kind, label, repeated, argument, topic, body)
 	}
-	text := more
+	text := change.more
 	for label, topic := range a.blocks {
 		text += one(label, "", strconv.Quote(topic))
 	}
@@ -187,7 +189,7 @@ func readdress(t *testing.T, seed uint64, steps int) {
 		return fmt.Sprintf("%x after %d writes", info.TopicID, writes)
 	}
 	w := tftest.WithProvider(t, plainKafka(fake))
-	now.write(w, kind, "")
+	now.write(w, kind, readdressing{})
 	w.MustRun(tftest.Success, "get", "-no-color")
 	w.Apply(tftest.Success)
 	random := rand.New(rand.NewPCG(seed, 20)) //nolint:gosec // no secret
@@ -203,7 +205,7 @@ func readdress(t *testing.T, seed uint64, steps int) {
 		if change.taint != "" {
 			w.Taint(change.taint)
 		}
-		next.write(w, kind, change.more)
+		next.write(w, kind, change)
 		apply := []string{"apply", "-no-color", "-auto-approve", "-parallelism=" + parallelism}
 		got := w.Run(append(apply, change.options...)...)
 		refused := got.Code != 0
@@ -231,7 +233,7 @@ func readdress(t *testing.T, seed uint64, steps int) {
 			w.MustRun(tftest.Success, "untaint", "-no-color", change.taint)
 		}
 	}
-	now.write(w, kind, "")
+	now.write(w, kind, readdressing{})
 	w.Plan(tftest.NoChanges)
 }
 

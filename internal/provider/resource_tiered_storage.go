@@ -138,7 +138,8 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 			"Topic %q must exist before its tiered storage can be configured. Create it and plan again.\n"+
 				referToTopic, name)
 		return s.reporter.report([]problem.Problem{missing}, tieredAttribute)
-	} else if err != nil {
+	}
+	if err != nil {
 		return s.reporter.report(
 			[]problem.Problem{s.reporter.rejection(err, "change", name, topicconfig.Change{})},
 			tieredAttribute,

@@ -208,7 +208,8 @@ func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp
 			topic.ReplicationFactor = had // during a reassignment, metadata lists both old and new replicas
 		}
 		before := state
-		if state.fill(c, topic); !reflect.DeepEqual(state, before) {
+		state.fill(c, topic)
+		if !reflect.DeepEqual(state, before) {
 			resp.Diagnostics.Append(resp.State.Set(ctx, &state)...)
 		}
 	}

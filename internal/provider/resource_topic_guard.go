@@ -131,11 +131,12 @@ func (g *topicGuard) checkCollision(name string) []problem.Problem {
 // reassignment can change.
 func (g *topicGuard) checkCurrent(c *cluster, state *topicModel) []problem.Problem {
 	live, isLive := c.snapshot.Topics[state.name()]
-	if g.session.topics.wasRead(state.name()) {
+	switch {
+	case g.session.topics.wasRead(state.name()):
 		return nil
-	} else if !isLive {
+	case !isLive:
 		return planAgain(state.name(), "was deleted")
-	} else if state.isAnother(c) {
+	case state.isAnother(c):
 		return planAgain(state.name(), "was recreated")
 	}
 	now := *state

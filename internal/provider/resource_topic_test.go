@@ -107,10 +107,8 @@ func TestTopic_ReplacementCountsOnce(t *testing.T) {
 	w.Converge(topic("t", 3, gibibyte))
 	w.Apply(tftest.Success, "-replace="+topicT).Contains(t, "1 added, 0 changed, 1 destroyed")
 	w.Taint(topicT)
-	fake.Disturb(
-		t,
-		kafkatest.Disturbance{Request: "DeleteTopics", How: kafkatest.CutAfter, Times: 1},
-	) // the provider must still wait for the deletion
+	// The provider must wait for the deletion even if the response is lost.
+	fake.Disturb(t, kafkatest.Disturbance{Request: "DeleteTopics", How: kafkatest.CutAfter, Times: 1})
 	w.Converge(topic("t", 3, gibibyte))
 }
 
@@ -374,10 +372,8 @@ func TestTopicReplicas_KeepsMinusOne(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, plainKafka(fake))
 	w.Converge(replicated(-1, gibibyte))
-	w.ExpectState(
-		topicT,
-		map[string]string{"replication_factor": "-1", "reserved_bytes": "10041163776"},
-	) // 1673527296 × 2 × 3
+	// 1673527296 × 2 partitions × 3 replicas
+	w.ExpectState(topicT, map[string]string{"replication_factor": "-1", "reserved_bytes": "10041163776"})
 	w.Converge(replicated(3, gibibyte))
 }
 

@@ -78,9 +78,10 @@ func Of(platform Platform, topic Topic) (Reservation, error) {
 	}
 	copies := int64(1)
 	if platform.CountsReplicas() {
-		if copies = topic.ReplicationFactor; copies < 1 {
-			return Reservation{}, fmt.Errorf("replication_factor must be at least 1, got %d", copies)
-		}
+		copies = topic.ReplicationFactor
+	}
+	if copies < 1 {
+		return Reservation{}, fmt.Errorf("replication_factor must be at least 1, got %d", copies)
 	}
 	policy, err := topic.Settings.Policy()
 	if err != nil {

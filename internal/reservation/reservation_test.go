@@ -199,7 +199,8 @@ func TestOf_ComponentsAddUpAndAreMonotonic(t *testing.T) {
 		r, err := reservation.Of(platform, in)
 		if err != nil {
 			t.Fatal(err)
-		} else if r.Unbounded {
+		}
+		if r.Unbounded {
 			return
 		}
 		if r.RetentionBytes+r.SegmentBytes+r.IndexBytes != r.PerPartitionBytes ||

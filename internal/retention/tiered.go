@@ -24,7 +24,8 @@ func (e engine) tier(l *life) {
 	l.at[DeletedRemotely], l.why[DeletedRemotely] = removed, why
 
 	due, why = e.due(l, e.Rules.LocalMs, e.Rules.LocalBytes)
-	if due = max(due, copied); removed < due {
+	due = max(due, copied)
+	if removed < due {
 		due, why = removed, ByLogStart
 	}
 	l.at[DeletedLocally], l.why[DeletedLocally] = e.round(due, e.CheckMs), why

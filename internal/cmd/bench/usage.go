@@ -49,9 +49,11 @@ func (s *sample) readUsage(file string) error {
 	defer func() { _ = usage.Close() }()
 	for {
 		var cpu, memory int64
-		if _, err := fmt.Fscanln(usage, &cpu, &memory); errors.Is(err, io.EOF) {
+		_, err := fmt.Fscanln(usage, &cpu, &memory)
+		if errors.Is(err, io.EOF) {
 			return nil
-		} else if err != nil {
+		}
+		if err != nil {
 			return err
 		}
 		if runtime.GOOS != "darwin" { // getrusage(2) reports KiB, except on macOS
