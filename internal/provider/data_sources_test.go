@@ -106,10 +106,10 @@ func TestReservedStorage_EnforcementDependsOnReferences(t *testing.T) {
 		code                  int
 		says                  string
 	}{
-		{"the resources themselves", dataBlock(referring), 2, deferred},
-		{"depends_on", dataBlock(taught + "\n  depends_on = [kafkastorage_topic.t]"), 2, deferred},
-		{"inside a check", check, 2, "Warning: " + titleLimit},
-		{"shared local value", dataBlock(taught), 1, "Error: " + titleLimit},
+		{"the resources themselves", dataBlock(referring), tftest.Changes, deferred},
+		{"depends_on", dataBlock(taught + "\n  depends_on = [kafkastorage_topic.t]"), tftest.Changes, deferred},
+		{"inside a check", check, tftest.Changes, "Warning: " + titleLimit},
+		{"shared local value", dataBlock(taught), tftest.Failure, "Error: " + titleLimit},
 	} {
 		w.Write(c.configuration)
 		if got := w.Run("plan", "-no-color", "-input=false", "-detailed-exitcode"); got.Code != c.code ||

@@ -33,13 +33,16 @@ func TestLoss_SendsOnlyNecessaryRequests(t *testing.T) {
 		offsets       int // requests
 		says          string
 	}{
-		{configured(`"retention.ms" = 604800000, "segment.ms" = "86400000"`), 0, 0, ""},
-		{configured(`"retention.ms" = 604800001`), 2, 0, ""},
-		{configured(`"retention.ms" = 90000000`), 2, 3, "up to 75.0 MiB of it"},
-		{configured(`"retention.ms" = 90000000, "remote.storage.enable" = true, "local.retention.ms" = -1`), 1, 0, ""},
+		{configured(`"retention.ms" = 604800000, "segment.ms" = "86400000"`), tftest.NoChanges, 0, ""},
+		{configured(`"retention.ms" = 604800001`), tftest.Changes, 0, ""},
+		{configured(`"retention.ms" = 90000000`), tftest.Changes, 3, "up to 75.0 MiB of it"},
+		{
+			configured(`"retention.ms" = 90000000, "remote.storage.enable" = true, "local.retention.ms" = -1`),
+			tftest.Failure, 0, "",
+		},
 		{unknownUntilApply("l", "1") +
-			configured(`"retention.ms" = terraform_data.l.output`), 2, 0, "Records may be deleted"},
-		{"", 2, 0, titleDeletesData},
+			configured(`"retention.ms" = terraform_data.l.output`), tftest.Changes, 0, "Records may be deleted"},
+		{"", tftest.Changes, 0, titleDeletesData},
 	} {
 		w.Write(tt.configuration)
 		fake.ForgetRequests()

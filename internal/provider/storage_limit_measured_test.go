@@ -157,11 +157,16 @@ func TestMeasured_ExplainsUnreadableDisks(t *testing.T) {
 		code    int
 		says    []string
 	}{
-		"denied": {denied, "", false, 1, []string{"Error: " + titleNoDisks, "--operation Describe --cluster"}},
-		"warned": {denied, `enforcement = "warn"`, false, 2, []string{"Warning: " + titleNoDisks}},
-		"old":    {tooOld, "", false, 1, []string{"Error: " + titleNoDisks, "Set capacity_bytes"}},
+		"denied": {
+			denied, "", false, tftest.Failure,
+			[]string{"Error: " + titleNoDisks, "--operation Describe --cluster"},
+		},
+		"warned": {denied, `enforcement = "warn"`, false, tftest.Changes, []string{"Warning: " + titleNoDisks}},
+		"old":    {tooOld, "", false, tftest.Failure, []string{"Error: " + titleNoDisks, "Set capacity_bytes"}},
 		"down": {
-			kafkatest.FakeOptions{}, "", true, 2, []string{"Warning: " + titleSilentBrokers, "these brokers: 0."},
+			kafkatest.FakeOptions{},
+			"", true, tftest.Changes,
+			[]string{"Warning: " + titleSilentBrokers, "these brokers: 0."},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

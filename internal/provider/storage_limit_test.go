@@ -76,12 +76,12 @@ func TestStorageLimit_RejectsOnlyGrowth(t *testing.T) {
 		law, configuration string
 		code               int
 	}{
-		{"nothing changes", a + b, 0},
-		{"a setting that does not count", topic("a", 3, uncounted) + b, 2},
-		{"a shrink", topic("a", 3, `config = { "retention.bytes" = 1048576 }`) + b, 2},
-		{"a delete", a, 2},
-		{"one byte more", topic("a", 3, `config = { "retention.bytes" = 1073741825 }`) + b, 1},
-		{"growth with a deletion", topic("a", 4, gibibyte), 1},
+		{"nothing changes", a + b, tftest.NoChanges},
+		{"a setting that does not count", topic("a", 3, uncounted) + b, tftest.Changes},
+		{"a shrink", topic("a", 3, `config = { "retention.bytes" = 1048576 }`) + b, tftest.Changes},
+		{"a delete", a, tftest.Changes},
+		{"one byte more", topic("a", 3, `config = { "retention.bytes" = 1073741825 }`) + b, tftest.Failure},
+		{"growth with a deletion", topic("a", 4, gibibyte), tftest.Failure},
 	} {
 		w.Write(step.configuration)
 		if got := w.Run("plan", "-no-color", "-input=false", "-detailed-exitcode"); got.Code != step.code {
@@ -128,12 +128,12 @@ func TestStorageLimit_EnvironmentOverridesEnforcement(t *testing.T) {
 		says     []string
 		silent   string
 	}{
-		{"error", "warn", 2, []string{"Warning: " + titleLimit, "Warning: " + titleWeakened}, "Error"},
-		{"error", "off", 2, []string{"Warning: " + titleWeakened}, titleLimit},
-		{"warn", "", 2, []string{"Warning: " + titleLimit}, titleWeakened},
-		{"off", "error", 1, []string{"Error: " + titleLimit}, titleWeakened},
-		{"off", "", 2, nil, "Warning"},
-		{"error", "none", 1, []string{titleEnvironment}, titleLimit},
+		{"error", "warn", tftest.Changes, []string{"Warning: " + titleLimit, "Warning: " + titleWeakened}, "Error"},
+		{"error", "off", tftest.Changes, []string{"Warning: " + titleWeakened}, titleLimit},
+		{"warn", "", tftest.Changes, []string{"Warning: " + titleLimit}, titleWeakened},
+		{"off", "error", tftest.Failure, []string{"Error: " + titleLimit}, titleWeakened},
+		{"off", "", tftest.Changes, nil, "Warning"},
+		{"error", "none", tftest.Failure, []string{titleEnvironment}, titleLimit},
 	} {
 		w := tftest.NewWorkspace(t, eventStreams(fake, 1<<30, fmt.Sprintf("enforcement = %q", c.hcl))+growing)
 		w.Env["KAFKASTORAGE_ENFORCEMENT"] = c.env

@@ -90,9 +90,9 @@ func TestRealVisibility_IncompletePermissionsFailPlan(t *testing.T) {
 	} {
 		c.SetGrants(t, kafkatest.UserWriter, teamRights[1], kafkatest.Grant{Operations: rights, TopicPrefix: "app-"},
 			kafkatest.Grant{Operations: []string{"Alter", "DescribeConfigs"}, TopicPrefix: "other"})
-		code := 1
+		code := tftest.Failure
 		if missing == "" {
-			code = 2
+			code = tftest.Changes
 		}
 		w.Plan(code).Contains(t, missing)
 	}
