@@ -11,7 +11,6 @@ import (
 
 	"github.com/hashicorp/terraform-plugin-framework/attr"
 	"github.com/hashicorp/terraform-plugin-framework/datasource"
-	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/path"
 	"github.com/hashicorp/terraform-plugin-framework/types"
@@ -29,112 +28,6 @@ type retentionTimelineDataSource struct{ dataSource }
 
 func newRetentionTimelineDataSource() datasource.DataSource {
 	return &retentionTimelineDataSource{dataSource{name: "retention_timeline"}}
-}
-
-func (d *retentionTimelineDataSource) Schema(
-	_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse,
-) {
-	resp.Schema = schema.Schema{
-		MarkdownDescription: "Predicts when a topic's records are deleted, for each segment and tier of one " +
-			"partition with a constant write rate. Either name an existing topic to use its settings and measured " +
-			"rate, or pass the settings of a planned topic.",
-		Attributes: timelineInputAttributes(),
-	}
-	maps.Copy(resp.Schema.Attributes, timelineOutputAttributes())
-}
-
-func timelineInputAttributes() map[string]schema.Attribute {
-	text := func(description string) schema.StringAttribute {
-		return schema.StringAttribute{Optional: true, MarkdownDescription: description}
-	}
-	whole := func(description string) schema.Int64Attribute {
-		return schema.Int64Attribute{
-			CustomType:          tfvalue.WholeNumber{},
-			Optional:            true,
-			MarkdownDescription: description,
-		}
-	}
-	return map[string]schema.Attribute{
-		"topic": text("Name of the topic whose effective settings and partition count are used, along with the " +
-			"brokers' version and check intervals. If it does not exist yet, also set `config`. Without `topic`, the " +
-			"data source does not connect to the cluster."),
-		"config": schema.MapAttribute{
-			Optional: true, ElementType: types.StringType,
-			MarkdownDescription: "Topic settings, such as `\"retention.ms\"`. They take precedence over the settings " +
-				"of `topic` and the platform's defaults.",
-		},
-		"platform": text("The platform whose retention rules apply: `kafka`, `event_streams`, " +
-			"`msk`, `msk_express` or `apsaramq`. Default: the provider's platform."),
-		"version": text("The Kafka version, such as `3.9`. Default: the cluster's version if " +
-			"`topic` is set, otherwise the latest."),
-		"throughput_bytes_per_second": whole("Write rate of the whole topic, in stored bytes per second, spread " +
-			"evenly over its partitions. Default: the average rate of `topic` over the last seven days. If that is " +
-			"zero or unknown, the results range from a busy topic to an idle one."),
-		"partitions": whole("Number of partitions that share `throughput_bytes_per_second`. " +
-			"Default: the partition count of `topic`, otherwise 1."),
-		"start": text("When the first record is written, as an RFC 3339 timestamp such as " +
-			"`2026-01-31T06:00:00Z`. The results use its time zone. Default: `1970-01-01T00:00:00Z`, so that " +
-			"timestamps read as elapsed time."),
-		"stop": text("When producers stop writing. Default: never."),
-		"tiered_from": text("When tiered storage is enabled on a topic that already has data. " +
-			"Requires `remote.storage.enable` in the topic's settings. Default: when the topic is created."),
-		"disk_used_percent": whole("Disk usage in percent, assumed to be constant and below 90. Only for " +
-			"`apsaramq`, which deletes data sooner at 75 % and again at 85 %. Default: 0."),
-		"wait_for": waitForAttribute(),
-	}
-}
-
-func timelineOutputAttributes() map[string]schema.Attribute {
-	text := func(description string) schema.StringAttribute {
-		return schema.StringAttribute{Computed: true, MarkdownDescription: description}
-	}
-	whole := func(description string) schema.Int64Attribute {
-		return schema.Int64Attribute{Computed: true, MarkdownDescription: description}
-	}
-	return map[string]schema.Attribute{
-		"summary": text("A short explanation of when and why the first record is deleted, and how to delete it " +
-			"sooner."),
-		"first_message_gone": schema.SingleNestedAttribute{
-			Computed:            true,
-			MarkdownDescription: "When the first record can no longer be read. Null if it is never deleted.",
-			Attributes: map[string]schema.Attribute{
-				"earliest": text("The time if the brokers' periodic checks add no delay. If the rate is unknown, " +
-					"this assumes a busy topic."),
-				"latest": text("The time if every check adds its full interval. If the rate is unknown, this " +
-					"assumes an idle topic."),
-				"age_ms": whole("Age of the record at `latest`, in milliseconds."),
-				"age":    text("`age_ms` in readable form, such as `10 d 5 min`."),
-			},
-		},
-		"worst_message_age": schema.SingleNestedAttribute{
-			Computed:            true,
-			MarkdownDescription: "The maximum age that any record reaches. Null if some are never deleted.",
-			Attributes: map[string]schema.Attribute{
-				"ms":   whole("The age in milliseconds."),
-				"text": text("The age in readable form, such as `10 d 5 min`."),
-			},
-		},
-		"peak_local_bytes": whole("Peak size of one replica of the partition on a broker, excluding index files. " +
-			"Null if it grows indefinitely or the rate is unknown."),
-		"peak_remote_bytes": whole("Peak size of the partition in the remote tier. Null if it grows indefinitely or " +
-			"the rate is unknown."),
-		"events": schema.ListNestedAttribute{
-			Computed:            true,
-			MarkdownDescription: "Typical lifecycle events of the first twelve segments, in chronological order.",
-			NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
-				"kind": text("`opened`, `closed` (the segment rolls), `copied` or `deleted`."),
-				"reason": text("Why the segment rolls or is deleted: `time`, `size`, `retention` (an idle segment " +
-					"rolls so that it can be deleted), `log_start` (its remote copy was deleted) or `disk` (ApsaraMQ " +
-					"frees disk space)."),
-				"tier":     text("`local` or `remote`."),
-				"segment":  whole("Index of the segment, starting at 0."),
-				"earliest": text("The typical time if the brokers' periodic checks add no delay."),
-				"latest":   text("The typical time if every check adds its full interval."),
-			}},
-		},
-		"table":   text("The events as a plain-text table."),
-		"mermaid": text("The events as a Mermaid Gantt chart, which GitHub and GitLab render in comments."),
-	}
 }
 
 func (d *retentionTimelineDataSource) Read(

@@ -6,13 +6,10 @@ package topicconfig
 import (
 	"cmp"
 	"fmt"
-	"math/big"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
 // Support is the cluster's remote.log.storage.system.enable, if it can be read.
@@ -187,22 +184,6 @@ func (c *check) copies() bool {
 // value formats a planned setting for a message.
 func (c *check) value(key string) string { return c.After.Explain(key, c.Own[key]) }
 
-// Explain formats a setting for a message, as in "retention.ms = 604800000 (7 d)". Inherited values are marked as the
-// cluster's default.
-func (s Settings) Explain(key string, own bool) string {
-	text := cmp.Or(s[key], `""`)
-	if n, err := s.Integer(key); err == nil {
-		text = amount(key, n)
-	}
-	if own {
-		return key + " = " + text
-	}
-	if inner, ok := strings.CutSuffix(text, ")"); ok {
-		return key + " = " + inner + ", the cluster's default)"
-	}
-	return key + " = " + text + " (the cluster's default)"
-}
-
 // offer returns a sentence that suggests a value, or "" if the cluster would reject that value. bound is "", "at least
 // " or "at most ".
 func (c *check) offer(key, bound string, n int64) string {
@@ -232,44 +213,4 @@ func (c *check) accepts(key string, n int64) bool {
 		}
 	}
 	return n >= least && CheckAs(specsByKey[key].Type, key, strconv.FormatInt(n, 10)) == nil
-}
-
-// amount formats a value with its readable form, as in "604800000 (7 d)".
-func amount(key string, n int64) string {
-	text := strconv.FormatInt(n, 10)
-	if readable := readable(key, n); readable != "" {
-		return text + " (" + readable + ")"
-	}
-	return text
-}
-
-func readable(key string, n int64) string {
-	switch {
-	case n == followTotal && strings.HasPrefix(key, "local."):
-		return "same as the total retention"
-	case n == -1 && strings.Contains(key, "retention."):
-		return "no limit"
-	case strings.HasSuffix(key, ".ms") && n >= 1000:
-		return span(n)
-	case strings.HasSuffix(key, ".bytes") && n >= kib:
-		return size(n)
-	}
-	return ""
-}
-
-// span formats a duration, truncated to its two largest units.
-func span(ms int64) string {
-	if ms > 1000*yearMs {
-		return "more than 1000 years"
-	}
-	parts := strings.Fields(units.ReadableMs(ms))
-	return strings.Join(parts[:min(len(parts), 4)], " ")
-}
-
-// size formats bytes exactly if the result is short, and approximately otherwise.
-func size(n int64) string {
-	if exact := units.FormatBytes(n); len(exact) <= len("1023 GiB") {
-		return exact
-	}
-	return units.Readable(big.NewInt(n))
 }

@@ -45,21 +45,6 @@ func checkIndexSize(c *check) {
 	}
 }
 
-// checkMSKLocalRetention warns that Amazon MSK before Kafka 3.9 keeps enforcing local retention after tiered storage is
-// disabled.
-// Later versions use the total retention (MSK Developer Guide, disabling tiered storage on a topic).
-func checkMSKLocalRetention(c *check) {
-	for _, d := range dimensions {
-		local, total, ok := c.numbers(d.local, d.total)
-		if ok && c.MSK && c.wasTiered() && c.untiered() && !c.Version.AtLeast(3, 9) &&
-			local >= 0 && (total < 0 || local < total) {
-			c.warnf("Local retention still applies on Amazon MSK", keys{d.local, RemoteStorageEnable},
-				"has %s, which Amazon MSK enforces even after tiered storage is disabled. For %s to apply, remove %s.",
-				c.value(d.local), c.value(d.total), d.local)
-		}
-	}
-}
-
 // checkRetentionUnit warns about a retention that is whole days in seconds, but less than an hour in milliseconds.
 func checkRetentionUnit(c *check) {
 	policy, _ := c.policy()

@@ -6,8 +6,6 @@ package topicconfig
 import (
 	"math"
 	"slices"
-	"strconv"
-	"strings"
 )
 
 // Names of the topic settings that the provider interprets (TopicConfig.java, Apache Kafka 4.4).
@@ -249,51 +247,4 @@ func KafkaDefaults() Settings {
 		defaults[spec.Key] = spec.Default
 	}
 	return defaults
-}
-
-// FromBroker converts broker settings to topic defaults, with topic-level names and units. It omits missing and invalid
-// values.
-func FromBroker(broker map[string]string) Settings {
-	defaults := Settings{}
-	for _, spec := range specs {
-		for _, key := range spec.BrokerKeys {
-			if value := topicValue(key, broker[key]); value != "" {
-				defaults[spec.Key] = value
-				break
-			}
-		}
-	}
-	return defaults
-}
-
-// TopicKey converts a broker setting to its topic-level equivalent, such as log.retention.hours = 168 to retention.ms =
-// 604800000. translated is empty if the value cannot be parsed. ok is false if there is no equivalent, or if it has the
-// same name.
-func TopicKey(brokerKey, value string) (key, translated string, ok bool) {
-	if _, shared := SpecOf(brokerKey); shared {
-		return "", "", false
-	}
-	for _, spec := range specs {
-		if slices.Contains(spec.BrokerKeys, brokerKey) {
-			return spec.Key, topicValue(brokerKey, strings.TrimSpace(value)), true
-		}
-	}
-	return "", "", false
-}
-
-// topicValue converts a broker's hours and minutes to milliseconds. Any negative value means unlimited, which is -1 for
-// topics (LogConfig.java, Apache Kafka 4.4).
-func topicValue(brokerKey, value string) string {
-	factor := int64(minuteMs)
-	switch {
-	case strings.HasSuffix(brokerKey, ".hours"):
-		factor = hourMs
-	case !strings.HasSuffix(brokerKey, ".minutes"):
-		return value
-	}
-	n, err := strconv.ParseInt(value, 10, 32)
-	if err != nil {
-		return ""
-	}
-	return strconv.FormatInt(max(n*factor, -1), 10)
 }

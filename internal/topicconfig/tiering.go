@@ -108,49 +108,6 @@ func (t Tiering) lacks(since Version) bool {
 	return t.Version.Before(since.Major, since.Minor) || t.ZooKeeper && since == Version{3, 9}
 }
 
-// leastOnMSK has the minimums for tiered topics on Amazon MSK. The source of the MSK rules is the MSK Developer Guide,
-// tiered storage and its topic-level configuration.
-var leastOnMSK = map[string]int64{SegmentBytes: 48 << 20, SegmentMs: 10 * minuteMs, RetentionMs: 3 * dayMs}
-
-// checkMSKRestrictions checks Amazon MSK's additional rules for tiered topics. They are only warnings, because the
-// documentation
-// is ambiguous in places and the service enforces them itself.
-func checkMSKRestrictions(c *check) {
-	if !c.MSK {
-		return
-	}
-	before, had := c.Before[CleanupPolicy]
-	policy, known := c.policy()
-	if c.wasTiered() && had && known && !policy.Compact && !Equal(CleanupPolicy, before, c.After[CleanupPolicy]) {
-		c.warnf("cleanup.policy of a tiered topic cannot change on Amazon MSK", keys{CleanupPolicy},
-			"is tiered, so Amazon MSK does not allow changing its cleanup policy. Set cleanup.policy to %s again.",
-			before)
-	}
-	if !c.tiered() {
-		return
-	}
-	if c.WasDisabled && !c.wasTiered() {
-		c.warnf("Tiered storage cannot be re-enabled on Amazon MSK", keys{RemoteStorageEnable},
-			"had tiered storage disabled (it has %s), and Amazon MSK does not allow enabling it again. Create a "+
-				"topic with a different name and migrate the clients to it.", MSKDisablePolicy)
-	}
-	for _, rule := range []struct{ key, title string }{
-		{SegmentBytes, "segment.bytes is too small for Amazon MSK"},
-		{SegmentMs, "segment.ms is too short for Amazon MSK"},
-		{RetentionMs, "retention.ms is too short for Amazon MSK"},
-	} {
-		if n, ok := c.number(rule.key); ok && n >= 0 && n < leastOnMSK[rule.key] {
-			c.warnf(rule.title, keys{rule.key, RemoteStorageEnable},
-				"has %s, which is below Amazon MSK's minimum for tiered topics.%s",
-				c.value(rule.key), c.offer(rule.key, "at least ", leastOnMSK[rule.key]))
-		}
-	}
-	if n, ok := c.number(RetentionMs); !c.Own[RetentionMs] && ok && (n < 0 || n >= leastOnMSK[RetentionMs]) {
-		c.warnf("Tiered topic requires an explicit retention.ms on Amazon MSK", keys{RetentionMs, RemoteStorageEnable},
-			"is tiered, so on Amazon MSK it cannot inherit %s.%s", c.value(RetentionMs), c.offer(RetentionMs, "", n))
-	}
-}
-
 // checkLocalRetention checks that local retention does not exceed the total. On Amazon MSK it must be strictly less.
 func checkLocalRetention(c *check) {
 	for _, d := range dimensions {

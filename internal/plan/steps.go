@@ -1,0 +1,59 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package plan
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+)
+
+// Step is one request of an update. Exactly one field is set.
+type Step struct {
+	Settings                      topicconfig.Change
+	Partitions, ReplicationFactor int64
+}
+
+// Steps orders the requests of an update. A reservation is the product of size, partitions and replicas, so decreases
+// come first. The topic then never reserves more than it does before or after the update.
+//
+// min.insync.replicas changes before replicas are removed and after they are added, because producers fail while it
+// exceeds the replication factor.
+func (c Change) Steps() []Step {
+	settings := []Step{{Settings: c.Settings}}
+	var partitions []Step
+	if c.changesPartitions() {
+		partitions = []Step{{Partitions: c.After.Partitions}}
+	}
+	steps := slices.Concat(settings, partitions)
+	if c.changesReplicas() {
+		replicas := []Step{{ReplicationFactor: c.After.ReplicationFactor}}
+		inSync, others := split(c.Settings, topicconfig.MinInsyncReplicas)
+		steps = slices.Concat(others, partitions, replicas, inSync)
+		if c.After.ReplicationFactor < c.Before.ReplicationFactor {
+			steps = slices.Concat(inSync, replicas, others, partitions)
+		}
+	}
+	return slices.DeleteFunc(steps, func(step Step) bool {
+		return step.Settings.Empty() && step.Partitions == 0 && step.ReplicationFactor == 0
+	})
+}
+
+// split separates the change of one key from the rest.
+func split(change topicconfig.Change, key string) (only, others []Step) {
+	one, rest := topicconfig.Change{Set: topicconfig.Settings{}}, topicconfig.Change{Set: maps.Clone(change.Set)}
+	if value, ok := change.Set[key]; ok {
+		one.Set[key] = value
+		delete(rest.Set, key)
+	}
+	for _, removed := range change.Remove {
+		if removed == key {
+			one.Remove = append(one.Remove, removed)
+		} else {
+			rest.Remove = append(rest.Remove, removed)
+		}
+	}
+	return []Step{{Settings: one}}, []Step{{Settings: rest}}
+}

@@ -1,0 +1,120 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"context"
+	"slices"
+
+	"github.com/hashicorp/terraform-plugin-framework-timeouts/resource/timeouts"
+	"github.com/hashicorp/terraform-plugin-framework-validators/int64validator"
+	"github.com/hashicorp/terraform-plugin-framework-validators/mapvalidator"
+	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
+	"github.com/hashicorp/terraform-plugin-framework/path"
+	"github.com/hashicorp/terraform-plugin-framework/resource"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema/planmodifier"
+	"github.com/hashicorp/terraform-plugin-framework/resource/schema/stringplanmodifier"
+	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
+	"github.com/hashicorp/terraform-plugin-framework/types"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
+)
+
+// Schema describes the resource. Every attribute costs CPU time on every topic of every plan, so keep it small.
+func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, resp *resource.SchemaResponse) {
+	resp.Schema = schema.Schema{
+		MarkdownDescription: "Manages a Kafka topic. The plan shows the topic's reserved size, and fails if the " +
+			"change would exceed the storage limit.",
+		Attributes: map[string]schema.Attribute{
+			"id": schema.StringAttribute{MarkdownDescription: topicNameDescription, Computed: true},
+			"name": schema.StringAttribute{
+				MarkdownDescription: "The topic name: 1 to 249 ASCII letters, digits, periods, underscores and " +
+					"hyphens. Changing it replaces the topic.",
+				Required:      true,
+				PlanModifiers: []planmodifier.String{stringplanmodifier.RequiresReplace()},
+			},
+			"partitions": schema.Int64Attribute{
+				MarkdownDescription: "Number of partitions. It can be increased but not decreased. Default: the " +
+					"cluster's `num.partitions` for a new topic; an existing topic keeps its partitions.",
+				CustomType: tfvalue.WholeNumber{},
+				Optional:   true,
+				Computed:   true,
+				Validators: []validator.Int64{int64validator.Between(1, 1<<31-1)},
+			},
+			"replication_factor": schema.Int64Attribute{
+				MarkdownDescription: "Number of replicas of each partition. Changing it starts a partition " +
+					"reassignment and waits for it, up to `timeouts.update`. Default (also with `-1`): the cluster's " +
+					"`default.replication.factor` for a new topic; an existing topic keeps its replicas.",
+				CustomType: tfvalue.WholeNumber{},
+				Optional:   true,
+				Computed:   true,
+				Validators: []validator.Int64{
+					int64validator.Between(tfvalue.ClusterDefault, 1<<15-1),
+					int64validator.NoneOf(0),
+				},
+			},
+			"config": schema.MapAttribute{
+				MarkdownDescription: "Topic-level overrides, keyed by Kafka setting name, such as " +
+					"`\"retention.bytes\"`. The map is authoritative: unlisted settings revert to the cluster " +
+					"default, except replication throttles and, unless `remote.storage.enable` is listed, tiered " +
+					"storage settings. Equivalent values, such as `\"0.50\"` and `\"0.5\"`, cause no diff.",
+				ElementType: types.StringType,
+				Optional:    true,
+			},
+			"topic_id": schema.StringAttribute{MarkdownDescription: topicIDDescription, Computed: true},
+			"reserved_bytes": schema.Int64Attribute{
+				MarkdownDescription: "The topic's reserved size in bytes, known at plan time. Null if it has no size " +
+					"limit.",
+				Computed: true,
+			},
+			"reservation_summary": schema.StringAttribute{
+				MarkdownDescription: "The calculation of `reserved_bytes` for this topic, on one line.",
+				Computed:            true,
+			},
+			"deletion_protection": schema.BoolAttribute{
+				MarkdownDescription: "Prevents deleting or replacing the topic. The value is read from the state, so " +
+					"apply `false` before you delete a protected topic. Default: the provider's `deletion_protection`.",
+				Optional: true,
+			},
+			"allow_data_loss": schema.MapAttribute{
+				MarkdownDescription: "Consent to a change that can delete records, which the provider's " +
+					"`data_loss_protection` requires: each responsible setting with its new effective value. It can " +
+					"stay in the configuration, because it does not cover a later change to another value.",
+				ElementType: types.StringType,
+				Optional:    true,
+				Validators:  []validator.Map{mapvalidator.KeysAre(stringvalidator.OneOf(plan.LossSettings()...))},
+			},
+			"delete_remote_data_on_disable": schema.BoolAttribute{
+				MarkdownDescription: deleteRemoteDataDescription + " Use it with `\"remote.storage.enable\" = " +
+					"\"false\"` in `config`. It is not needed to delete the topic. Default: `false`.",
+				Optional: true,
+			},
+			"throughput_bytes_per_second": schema.Int64Attribute{
+				MarkdownDescription: "Expected write rate across all partitions. The plan uses it to project the " +
+					"topic's size for the storage limit, and to warn if segments roll so slowly that records outlive " +
+					"their retention. It is not sent to Kafka.",
+				CustomType: tfvalue.WholeNumber{},
+				Optional:   true,
+				Validators: []validator.Int64{int64validator.AtLeast(1)},
+			},
+			"timeouts": timeouts.Attributes(ctx, timeouts.Opts{
+				Create: true, CreateDescription: "Timeout for creating the topic. Default: `5m`.",
+				Update: true, UpdateDescription: "Timeout for updating the topic, including a reassignment, which " +
+					"copies data. After a timeout the reassignment continues, and the next apply waits for it. " +
+					"Default: `5m`.",
+				Delete: true, DeleteDescription: "Timeout for deleting the topic." + deleteTimeoutDescription,
+			}),
+		},
+	}
+}
+
+// topicAttribute returns the path for a problem: a top-level attribute or an element of config.
+func topicAttribute(at string) path.Path {
+	if slices.Contains([]string{"name", "partitions", "replication_factor", "config"}, at) {
+		return path.Root(at)
+	}
+	return path.Root("config").AtMapKey(at)
+}

@@ -1,0 +1,62 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package topicconfig
+
+// leastOnMSK has the minimums for tiered topics on Amazon MSK. The source of the MSK rules is the MSK Developer Guide,
+// tiered storage and its topic-level configuration.
+var leastOnMSK = map[string]int64{SegmentBytes: 48 << 20, SegmentMs: 10 * minuteMs, RetentionMs: 3 * dayMs}
+
+// checkMSKRestrictions checks Amazon MSK's additional rules for tiered topics. They are only warnings, because the
+// documentation
+// is ambiguous in places and the service enforces them itself.
+func checkMSKRestrictions(c *check) {
+	if !c.MSK {
+		return
+	}
+	before, had := c.Before[CleanupPolicy]
+	policy, known := c.policy()
+	if c.wasTiered() && had && known && !policy.Compact && !Equal(CleanupPolicy, before, c.After[CleanupPolicy]) {
+		c.warnf("cleanup.policy of a tiered topic cannot change on Amazon MSK", keys{CleanupPolicy},
+			"is tiered, so Amazon MSK does not allow changing its cleanup policy. Set cleanup.policy to %s again.",
+			before)
+	}
+	if !c.tiered() {
+		return
+	}
+	if c.WasDisabled && !c.wasTiered() {
+		c.warnf("Tiered storage cannot be re-enabled on Amazon MSK", keys{RemoteStorageEnable},
+			"had tiered storage disabled (it has %s), and Amazon MSK does not allow enabling it again. Create a "+
+				"topic with a different name and migrate the clients to it.", MSKDisablePolicy)
+	}
+	for _, rule := range []struct{ key, title string }{
+		{SegmentBytes, "segment.bytes is too small for Amazon MSK"},
+		{SegmentMs, "segment.ms is too short for Amazon MSK"},
+		{RetentionMs, "retention.ms is too short for Amazon MSK"},
+	} {
+		if n, ok := c.number(rule.key); ok && n >= 0 && n < leastOnMSK[rule.key] {
+			c.warnf(rule.title, keys{rule.key, RemoteStorageEnable},
+				"has %s, which is below Amazon MSK's minimum for tiered topics.%s",
+				c.value(rule.key), c.offer(rule.key, "at least ", leastOnMSK[rule.key]))
+		}
+	}
+	if n, ok := c.number(RetentionMs); !c.Own[RetentionMs] && ok && (n < 0 || n >= leastOnMSK[RetentionMs]) {
+		c.warnf("Tiered topic requires an explicit retention.ms on Amazon MSK", keys{RetentionMs, RemoteStorageEnable},
+			"is tiered, so on Amazon MSK it cannot inherit %s.%s", c.value(RetentionMs), c.offer(RetentionMs, "", n))
+	}
+}
+
+// checkMSKLocalRetention warns that Amazon MSK before Kafka 3.9 keeps enforcing local retention after tiered storage is
+// disabled.
+// Later versions use the total retention (MSK Developer Guide, disabling tiered storage on a topic).
+func checkMSKLocalRetention(c *check) {
+	for _, d := range dimensions {
+		local, total, ok := c.numbers(d.local, d.total)
+		if ok && c.MSK && c.wasTiered() && c.untiered() && !c.Version.AtLeast(3, 9) &&
+			local >= 0 && (total < 0 || local < total) {
+			c.warnf("Local retention still applies on Amazon MSK", keys{d.local, RemoteStorageEnable},
+				"has %s, which Amazon MSK enforces even after tiered storage is disabled. For %s to apply, remove %s.",
+				c.value(d.local), c.value(d.total), d.local)
+		}
+	}
+}
