@@ -35,6 +35,7 @@ func main() {
 	} else {
 		endWithTerraform()
 	}
+
 	serve := func() tfprotov6.ProviderServer { return server.New(provider.New(version)()) }
 	if err := tf6server.Serve(provider.Address, serve, options...); err != nil {
 		log.Fatal(err)

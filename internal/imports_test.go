@@ -46,11 +46,13 @@ func TestImports_FollowLayering(t *testing.T) {
 		if err := dec.Decode(&p); err != nil {
 			t.Fatal(err)
 		}
+
 		for _, imported := range p.Imports {
 			if why := refuse(p.ImportPath, imported, false); why != "" {
 				t.Errorf("%s imports %s: %s", p.ImportPath, imported, why)
 			}
 		}
+
 		for _, imported := range slices.Concat(p.TestImports_FollowLayering, p.XTestImports) {
 			if why := refuse(p.ImportPath, imported, true); why != "" {
 				t.Errorf("tests of %s import %s: %s", p.ImportPath, imported, why)
@@ -93,17 +95,20 @@ func refuse(from, imported string, test bool) string {
 	if at < 0 && name != "main" && name != "internal" {
 		return "the package is not in the order"
 	}
+
 	for prefix, allowed := range reserved {
 		if strings.HasPrefix(imported, prefix) && !slices.Contains(allowed, name) {
 			return "only " + strings.Join(allowed, " and ") + " may"
 		}
 	}
+
 	if at >= 0 && to > at && (!test || !strings.HasSuffix(order[to], "test")) {
 		return "it comes later in the order"
 	}
 	if test || !slices.Contains(pure, name) {
 		return ""
 	}
+
 	first, _, _ := strings.Cut(imported, "/")
 	if strings.Contains(first, ".") && !strings.HasPrefix(imported, module) ||
 		imported != "net/netip" && // netip only parses addresses
@@ -123,5 +128,6 @@ func nameOf(path string) string {
 	if path == "" {
 		return "main"
 	}
+
 	return parts[min(2, len(parts)-1)]
 }

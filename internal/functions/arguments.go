@@ -53,6 +53,7 @@ func readTopicArgument(
 	if err != nil {
 		return reservation.Topic{}, err
 	}
+
 	config, err := settingsArgument("config", attributes["config"])
 	if err != nil {
 		return reservation.Topic{}, err
@@ -60,6 +61,7 @@ func readTopicArgument(
 	if invalid := config.Validate(); len(invalid) > 0 {
 		return reservation.Topic{}, fmt.Errorf("config: %w", invalid[0])
 	}
+
 	topic := reservation.Topic{Settings: config.Over(defaults)}
 	topic.Partitions, err = countArgument("partitions", attributes, topicconfig.NumPartitions, defaults)
 	if err != nil {
@@ -68,6 +70,7 @@ func readTopicArgument(
 	if !platform.CountsReplicas() {
 		return topic, nil
 	}
+
 	topic.ReplicationFactor, err = countArgument(
 		"replication_factor", attributes, topicconfig.DefaultReplicationFactor, defaults)
 	return topic, err
@@ -84,12 +87,14 @@ func countArgument(
 	if err != nil {
 		return 0, err
 	}
+
 	if !given || name == "replication_factor" && text == fmt.Sprint(tfvalue.ClusterDefault) {
 		if text, given = defaults[defaultKey]; !given {
 			return 0, fmt.Errorf("%s is missing: set it in the topic, or %q in the cluster's defaults",
 				name, defaultKey)
 		}
 	}
+
 	count, err := topicconfig.Settings{name: text}.Integer(name)
 	if err != nil || count < 1 {
 		return 0, fmt.Errorf("%s must be a whole number of at least 1, got %s", name, text)
@@ -103,10 +108,12 @@ func settingsArgument(name string, value attr.Value) (topicconfig.Settings, erro
 	if tfvalue.IsNull(value) {
 		return settings, nil
 	}
+
 	elements, ok := elementsOf(value)
 	if !ok {
 		return nil, fmt.Errorf("%s must be a map of Kafka settings, such as { \"retention.bytes\" = 1073741824 }", name)
 	}
+
 	for _, key := range slices.Sorted(maps.Keys(elements)) {
 		text, given, err := textOf(fmt.Sprintf("%s[%q]", name, key), elements[key])
 		if err != nil {
@@ -116,6 +123,7 @@ func settingsArgument(name string, value attr.Value) (topicconfig.Settings, erro
 			settings[key] = text
 		}
 	}
+
 	return settings, nil
 }
 
@@ -140,6 +148,7 @@ func elementsOf(value attr.Value) (map[string]attr.Value, bool) {
 	case types.Map:
 		return v.Elements(), !v.IsNull()
 	}
+
 	return nil, false
 }
 
@@ -148,6 +157,7 @@ func textOf(name string, value attr.Value) (text string, given bool, err error) 
 	if tfvalue.IsNull(value) {
 		return "", false, nil
 	}
+
 	switch v := value.(type) {
 	case types.Dynamic:
 		return textOf(name, v.UnderlyingValue())
@@ -160,6 +170,7 @@ func textOf(name string, value attr.Value) (text string, given bool, err error) 
 	case types.Number:
 		return decimalText(v), true, nil
 	}
+
 	return "", false, fmt.Errorf("%s must be a string, a number or a boolean", name)
 }
 

@@ -63,6 +63,7 @@ func (reservedBytesFunction) Run(ctx context.Context, req function.RunRequest, r
 		resp.Error = funcErr
 		return
 	}
+
 	result := types.Int64Null()
 	if !computed.Unbounded {
 		result = types.Int64Value(computed.ReservedBytes)
@@ -124,6 +125,7 @@ func ReservationParts(computed reservation.Reservation) types.Object {
 		}
 		return types.Int64Value(n)
 	}
+
 	return types.ObjectValueMust(reservationAttributes, map[string]attr.Value{
 		"partitions":          types.Int64Value(computed.Partitions),
 		"copies":              types.Int64Value(computed.Copies),
@@ -144,14 +146,17 @@ func runReservation(ctx context.Context, req function.RunRequest) (reservation.R
 	if funcErr := req.Arguments.Get(ctx, &topic, &cluster); funcErr != nil {
 		return reservation.Reservation{}, funcErr
 	}
+
 	platform, defaults, err := readClusterArgument(cluster)
 	if err != nil {
 		return reservation.Reservation{}, function.NewArgumentFuncError(1, err.Error())
 	}
+
 	planned, err := readTopicArgument(topic, platform, defaults)
 	if err != nil {
 		return reservation.Reservation{}, function.NewArgumentFuncError(0, err.Error())
 	}
+
 	computed, err := reservation.Of(platform, planned)
 	if err != nil {
 		return reservation.Reservation{}, function.NewArgumentFuncError(0, err.Error())

@@ -44,11 +44,13 @@ func (retentionTimelineFunction) Run(ctx context.Context, req function.RunReques
 	if resp.Error = req.Arguments.Get(ctx, &argument); resp.Error != nil {
 		return
 	}
+
 	attributes, err := attributesOf("settings", argument)
 	if err != nil {
 		resp.Error = function.NewArgumentFuncError(0, err.Error())
 		return
 	}
+
 	input, err := ReadTimeline(attributes, TimelineDefaults{Platform: string(reservation.Kafka)})
 	if err != nil {
 		resp.Error = function.NewArgumentFuncError(0, err.Error())

@@ -79,6 +79,7 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 			r.fail(name, fmt.Errorf("unknown argument: use one of %s", strings.Join(TimelineInputs, ", ")))
 		}
 	}
+
 	platform := r.text("platform", assumed.Platform)
 	if !slices.Contains(timelinePlatforms, platform) {
 		r.fail("platform", fmt.Errorf("use one of %s, not %q", strings.Join(timelinePlatforms, ", "), platform))
@@ -86,6 +87,7 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 	if assumed.Settings == nil {
 		assumed.Settings = reservation.Platform(platform).Defaults()
 	}
+
 	start, stop := r.moment("start", time.Unix(0, 0).UTC()), r.moment("stop", time.Time{})
 	partitions := r.whole("partitions", max(1, assumed.Partitions), 1)
 	s := retention.Scenario{
@@ -98,6 +100,7 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 	} else if assumed.BytesPerSecond != nil && *assumed.BytesPerSecond > 0 { // an idle topic's future rate is unknown
 		s.BytesPerSecond = max(1, *assumed.BytesPerSecond/partitions)
 	}
+
 	if r.given("stop") {
 		s.Stop = stop.UnixMilli()
 		if s.Stop <= s.Start {
@@ -109,9 +112,11 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 		r.fail("version", err)
 		s.Version = version
 	}
+
 	if r.given("tiered_from") && (platform == apsaraMQ || !s.Rules.Tiered) {
 		r.fail("tiered_from", errors.New(`requires "remote.storage.enable" = true, in config or on the topic`))
 	}
+
 	_, offset := start.Zone()
 	if platform == apsaraMQ {
 		used := r.whole("disk_used_percent", 0, 0)
@@ -122,6 +127,7 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 	} else if r.given("disk_used_percent") {
 		r.fail("disk_used_percent", fmt.Errorf("requires platform = %q", apsaraMQ))
 	}
+
 	return Timeline{s, time.FixedZone("", offset)}, r.err
 }
 
@@ -162,6 +168,7 @@ func (r *timelineReader) moment(name string, fallback time.Time) time.Time {
 	if text == "" {
 		return fallback
 	}
+
 	moment, err := time.Parse(time.RFC3339, text)
 	if err != nil {
 		r.fail(name, fmt.Errorf("%q is not an RFC 3339 timestamp, such as 2026-01-31T06:00:00Z", text))

@@ -79,6 +79,7 @@ func TestReadTimeline_TimeZone(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	deleted := input.moment(retention.Forecast(input.scenario).FirstMessage.Latest).ValueString()
 	if deleted != "2026-01-06T04:00:00+08:00" {
 		t.Errorf("deleted at %s", deleted)

@@ -45,6 +45,7 @@ func TimelineOutputs(input Timeline) map[string]attr.Value {
 		if event.Reason != "" {
 			reason = types.StringValue(string(event.Reason))
 		}
+
 		events = append(events, types.ObjectValueMust(timelineEventType.AttrTypes, map[string]attr.Value{
 			"kind":     types.StringValue(event.Step.Kind()),
 			"reason":   reason,
@@ -54,6 +55,7 @@ func TimelineOutputs(input Timeline) map[string]attr.Value {
 			"latest":   input.moment(event.Latest),
 		}))
 	}
+
 	first := types.ObjectNull(firstMessageGoneTypes)
 	if gone := timeline.FirstMessage; gone.Latest != retention.Never {
 		age := gone.Latest - input.scenario.Start
@@ -62,12 +64,14 @@ func TimelineOutputs(input Timeline) map[string]attr.Value {
 			"age_ms": types.Int64Value(age), "age": types.StringValue(units.ReadableMs(age)),
 		})
 	}
+
 	worst := types.ObjectNull(worstMessageAgeTypes)
 	if ms, bounded := timeline.MaxAge.Bounded(); bounded {
 		worst = types.ObjectValueMust(worstMessageAgeTypes, map[string]attr.Value{
 			"ms": types.Int64Value(ms), "text": types.StringValue(units.ReadableMs(ms)),
 		})
 	}
+
 	return map[string]attr.Value{
 		"summary":            types.StringValue(retention.Summary(input.scenario)),
 		"first_message_gone": first,

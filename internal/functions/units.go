@@ -61,6 +61,7 @@ func runParser(
 	if resp.Error = req.Arguments.Get(ctx, &text); resp.Error != nil {
 		return
 	}
+
 	number, err := parse(text)
 	if err != nil {
 		resp.Error = function.NewArgumentFuncError(0, err.Error())
@@ -109,6 +110,7 @@ func (formatBytesFunction) Run(ctx context.Context, req function.RunRequest, res
 	if resp.Error = req.Arguments.Get(ctx, &bytes, &form); resp.Error != nil {
 		return
 	}
+
 	text := units.FormatBytes(bytes)
 	if len(form) > 0 {
 		text = units.Readable(big.NewInt(bytes))
@@ -152,6 +154,7 @@ func (segmentCountFunction) Run(ctx context.Context, req function.RunRequest, re
 	if resp.Error = req.Arguments.Get(ctx, &retention, &segment); resp.Error != nil {
 		return
 	}
+
 	switch {
 	case retention < 0:
 		resp.Error = function.NewArgumentFuncError(0, fmt.Sprintf("retention_bytes must be at least 0, got %d: "+

@@ -31,11 +31,13 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 	real := kafkatest.SharedReal(t, kafkatest.RealOptions{Nodes: 3, Tiered: true})
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
+
 	type topic struct {
 		partitions, replicas int64
 		settings             topicconfig.Settings
 		kept                 int64 // records
 	}
+
 	day := topicconfig.Settings{"retention.ms": "86400000", "segment.ms": "3600000"}
 	topics := map[string]topic{
 		"day":      {1, 2, day, perDay},
@@ -50,6 +52,7 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 			"remote.storage.enable": "true", "local.retention.ms": "21600000",
 		}.Over(day), perDay / 4},
 	}
+
 	admin := real.Client(t)
 	var writers sync.WaitGroup
 	for name, of := range topics {
@@ -63,10 +66,12 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 			}
 		})
 	}
+
 	writers.Wait()
 	if t.Failed() {
 		return
 	}
+
 	states, all := map[string]plan.State{}, real.Admin(t)
 	for name, of := range topics {
 		gone := days*perDay - of.kept - 4
@@ -85,15 +90,18 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer client.Close()
+
 	disks, err := client.Disks(ctx)
 	if err != nil || len(disks.Brokers) != 3 || len(disks.Unresponsive) > 0 {
 		t.Fatalf("%+v, %v", disks.Brokers, err)
 	}
+
 	holds := func(name string) int64 { return disks.Topics[name].ReplicaBytes * topics[name].replicas }
 	stored := int64(left)
 	for name := range disks.Topics {
 		stored += holds(name)
 	}
+
 	cluster := &plan.Cluster{Topics: states}
 	settings := storagelimit.Settings{CapacityBytes: stored, LimitPercent: 100, Accounting: storagelimit.Measured}
 	offsets := client.Offsets(ctx)
@@ -122,6 +130,7 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 				got = "warned"
 			}
 		}
+
 		review := storagelimit.NewReview(ledger, nil)
 		expected := holds(change.before) + review.Peak.Int64() - review.Live.Int64()
 		t.Logf("| %s -> %s | %s | %s | %d | %d | %d |",
@@ -129,6 +138,7 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 		if got != change.verdict {
 			t.Errorf("%s -> %s: %s, want %s", change.before, change.after, got, change.verdict)
 		}
+
 		// A rate measured from 20 records is slightly too high. The topic "forever" is far from its final size.
 		if is := holds(change.after); is > expected*105/100 && got != "warned" ||
 			got == "refused" && change.after != "forever" && is < expected*85/100 {
@@ -143,6 +153,7 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 	real := kafkatest.SharedReal(t, kafkatest.RealOptions{Nodes: 3, Tiered: true})
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
 	defer cancel()
+
 	keep := topicconfig.Settings{"retention.ms": "691200000", "segment.ms": "7200000"}
 	without := func(drop func(age time.Duration) bool) []time.Duration {
 		return slices.DeleteFunc(kafkatest.Every(day/200, 2000), drop)
@@ -160,6 +171,7 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 			kafkatest.Every(day/200, 2000),
 		},
 	}
+
 	admin := real.Client(t)
 	var writers sync.WaitGroup
 	for name, topic := range topics {
@@ -170,15 +182,18 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 			}
 		})
 	}
+
 	writers.Wait()
 	if t.Failed() {
 		return
 	}
+
 	all := real.Admin(t)
 	real.AwaitOffsets(t, "tiered", 0, func(o kafkatest.Offsets) bool {
 		return o.EarliestLocal >= 1550 && o.LatestTiered >= 1950 && o.Earliest >= 350 &&
 			replicasAgree(t, all, "tiered")
 	})
+
 	real.AwaitOffsets(t, "steady", 0, func(o kafkatest.Offsets) bool {
 		return o.Earliest >= 350 && replicasAgree(t, all, "steady")
 	})
@@ -188,10 +203,12 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer client.Close()
+
 	disks, err := client.Disks(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	offsets := client.Offsets(ctx)
 	near := func(what string, got *int64, want float64) {
 		t.Helper()
@@ -204,6 +221,7 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 			t.Errorf("%s is wrong", what)
 		}
 	}
+
 	for name, topic := range topics {
 		cluster := plan.Cluster{Topics: map[string]plan.State{name: {
 			Partitions: 1, ReplicationFactor: 3, Settings: topic.settings.Over(topicconfig.KafkaDefaults()),
@@ -215,6 +233,7 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 		if name == "steady" || name == "tiered" {
 			near(name+": settled size", usage.SettlesAtBytes, float64(*usage.DiskBytes))
 		}
+
 		remote := 0
 		if name == "tiered" {
 			remote = 8 * 200 * recordBytes
@@ -251,5 +270,6 @@ func writeAged(
 	if err := kafkatest.WriteAged(ctx, real.Bootstrap(), topic.Name, recordBytes, ages); err != nil {
 		return err
 	}
+
 	return client.Alter(ctx, topic.Name, kafkatest.RealChange{Set: limits})
 }

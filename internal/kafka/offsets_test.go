@@ -21,6 +21,7 @@ func TestOffsets_AreConsistentDuringDeletion(t *testing.T) {
 	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "t", 100, kafkatest.Every(time.Hour, 20)); err != nil {
 		t.Fatal(err)
 	}
+
 	start := int64(0)
 	fake.Cluster.ControlKey(int16(kmsg.ListOffsets), func(kmsg.Request) (kmsg.Response, error, bool) {
 		start++
@@ -29,6 +30,7 @@ func TestOffsets_AreConsistentDuringDeletion(t *testing.T) {
 		}
 		return nil, nil, false
 	})
+
 	got := connect(t, fake, 30*time.Second).Offsets(ctx)["t"]
 	if len(got) != 1 || got[0].Start == 0 || got[0].Recent != got[0].Start {
 		t.Errorf("%+v", got)
@@ -44,10 +46,12 @@ func TestOffsets_UnresponsiveLeaderHidesOnlyItsTopics(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	ctx := deadline(t, 30*time.Second)
 	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "t", 100, kafkatest.Every(time.Hour, 2)); err != nil {
 		t.Fatal(err)
 	}
+
 	fake.Cluster.ControlKey(int16(kmsg.ListOffsets), func(kmsg.Request) (kmsg.Response, error, bool) {
 		fake.Cluster.KeepControl()
 		return nil, nil, fake.Cluster.CurrentNode() == 0

@@ -28,10 +28,12 @@ func (c *Cluster) Check(change Change) []problem.Problem {
 	if change.After.Unknown["config"] {
 		return problems
 	}
+
 	var before State
 	if change.Before != nil {
 		before = c.Topics[change.After.Name]
 	}
+
 	changed := keysOf(change.Settings)
 	rate := change.After.BytesPerSecond
 	changed[topicconfig.Throughput] = rate > 0 && (change.Before == nil || change.Before.BytesPerSecond != rate)
@@ -85,6 +87,7 @@ func checkCounts(c *Cluster, change Change) []problem.Problem {
 	var problems []problem.Problem
 	name, partitions, replicas := change.After.Name, change.After.Partitions, change.After.ReplicationFactor
 	brokers := int64(len(c.BrokerIDs))
+
 	// New topics are left to Kafka, which also places replicas on restarting brokers that metadata omits.
 	if change.Before != nil && change.changesReplicas() && brokers > 0 && replicas > brokers {
 		problems = append(problems, problem.Errorf("replication_factor",
@@ -95,6 +98,7 @@ func checkCounts(c *Cluster, change Change) []problem.Problem {
 	if change.Before == nil || change.After.Unknown["partitions"] || !change.changesPartitions() {
 		return problems
 	}
+
 	has := change.Before.Partitions
 	if partitions < has {
 		return append(problems, problem.Errorf("partitions", "Partition count cannot be decreased",
@@ -102,6 +106,7 @@ func checkCounts(c *Cluster, change Change) []problem.Problem {
 				"To recreate the topic with fewer partitions and lose all its records, taint it (-replace fails with "+
 				"this error):\n  terraform taint ADDRESS", name, units.Count(has, "partition"), has))
 	}
+
 	return append(problems, problem.Warnf("partitions", "Adding partitions can break ordering by key",
 		"Topic %q grows from %d to %d partitions. Producers usually derive the partition from the key and the "+
 			"partition count, so new records can go to a different partition than older records with the same key.",
@@ -116,12 +121,14 @@ func checkMinInSyncReplicas(c *Cluster, change Change) []problem.Problem {
 	if !change.changesReplicas() && !keysOf(change.Settings)[key] || change.After.Unknown[key] {
 		return nil
 	}
+
 	after, replicas := c.Result(change), change.After.ReplicationFactor
 	least, err := after.Settings.Integer(key)
 	_, own := after.Own[key]
 	if err != nil || replicas == 0 || least <= replicas || !own && c.Tiering.Version.AtLeast(3, 7) {
 		return nil
 	}
+
 	return []problem.Problem{problem.Warnf(key, "min.insync.replicas exceeds the replication factor",
 		"Topic %q requires more in-sync replicas than it has replicas. Set %s to at most %d. Otherwise Kafka before "+
 			"3.7 rejects all writes with acks=all, and later versions require only %[3]d.",
@@ -139,6 +146,7 @@ func service(platform reservation.Platform) (rules *topicconfig.Rules, name stri
 		return &apsaraMQ, "ApsaraMQ for Kafka"
 	case reservation.Kafka, reservation.MSK:
 	}
+
 	return nil, ""
 }
 
@@ -155,18 +163,21 @@ func checkService(c *Cluster, change Change) []problem.Problem {
 	if rules == nil {
 		return nil
 	}
+
 	var problems []problem.Problem
 	name := change.After.Name
 	if change.Before == nil && len(name) > rules.MaxName {
 		problems = append(problems, problem.Warnf("name", "Topic name is too long for this platform",
 			"Topic name %q has %d characters, but %s allows at most %d.", name, len(name), service, rules.MaxName))
 	}
+
 	factor, fixed := change.After.ReplicationFactor, rules.ReplicationFactor
 	if change.changesReplicas() && factor > 0 && fixed > 0 && factor != fixed {
 		problems = append(problems, problem.Warnf("replication_factor", "Replication factor is fixed on this platform",
 			"Topic %q must have %d replicas, like every topic on %s. Set replication_factor to %[2]d, or omit it.",
 			name, fixed, service))
 	}
+
 	for _, key := range change.Settings.Set.Keys() {
 		if !rules.Allows(key) {
 			problems = append(problems, problem.Warnf(key, "Topic setting is not allowed on this platform",
@@ -177,6 +188,7 @@ func checkService(c *Cluster, change Change) []problem.Problem {
 				"Topic %q has a value outside the range that %s documents: %v.", name, service, invalid))
 		}
 	}
+
 	return problems
 }
 
@@ -193,6 +205,7 @@ func checkDeclared(c *Cluster, change Change) []problem.Problem {
 	if rules, _ := service(c.Platform); rules != nil || len(c.Declared) == 0 {
 		return nil // hosted services are checked against their documented settings
 	}
+
 	var problems []problem.Problem
 	for _, key := range change.Settings.Set.Keys() {
 		_, declared := c.Declared[key]
@@ -214,6 +227,7 @@ func checkDeclared(c *Cluster, change Change) []problem.Problem {
 		problems = append(problems, problem.Errorf(key, "Unknown topic setting",
 			"Topic %q sets %q, which %s", name, key, reason))
 	}
+
 	return problems
 }
 

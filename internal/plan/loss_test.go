@@ -34,6 +34,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 	young := measurement.Offsets{End: 1000}
 	gone := measurement.Offsets{Start: 1000, LocalStart: 1000, Recent: 1000, End: 1000}
 	remote := measurement.Offsets{LocalStart: 9, Recent: 9, RemoteEnd: 9, End: 9}
+
 	// A quarter is left on the broker, so the whole is 40 GiB.
 	most := measurement.Offsets{LocalStart: 750, Recent: 600, RemoteEnd: 900, End: 1000}
 	for _, tt := range []struct {
@@ -126,6 +127,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		if tt.bytes >= 0 {
 			stored.Partitions = map[int32]int64{0: tt.bytes, 1: 0}
 		}
+
 		held, planned := asked("t", 1, 2, settingsOf(tt.before)), asked("t", 1, 2, settingsOf(tt.after))
 		got := ""
 		if loss, loses := c.Loss("t", c.Result(c.Diff(&held, planned))); loses {
@@ -152,9 +154,11 @@ func survivors(segments []segment, ms, bytes int64) []segment {
 	for _, s := range segments {
 		total += s.bytes
 	}
+
 	for len(segments) > 1 && bytes >= 0 && total-segments[0].bytes >= bytes {
 		total, segments = total-segments[0].bytes, segments[1:]
 	}
+
 	for len(segments) > 0 && ms >= 0 && slices.Min(segments[0].ages) > ms {
 		segments = segments[1:]
 	}

@@ -65,10 +65,12 @@ func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) 
 	for id, at := range offsets {
 		bytes, records = bytes+stored.Partitions[int32(id)], records+at.End-at.LocalStart
 	}
+
 	var record *big.Rat
 	if records > 0 {
 		record = big.NewRat(bytes, records)
 	}
+
 	for id := range int32(max(l.live.Partitions, 1)) {
 		var size *big.Rat
 		if bytes, known := stored.Partitions[id]; known {
@@ -81,6 +83,7 @@ func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) 
 		has, loses := l.partition(size, record, at)
 		holds, lost = holds.plus(has), lost.plus(loses)
 	}
+
 	return holds, lost
 }
 
@@ -112,6 +115,7 @@ func (l Loss) partition(size, record *big.Rat, at *measurement.Offsets) (holds, 
 	case !aged && size != nil:
 		lost.bytes = new(big.Rat)
 	}
+
 	if sized && lost.bytes != nil {
 		if over := new(big.Rat).Sub(holds.bytes, big.NewRat(most, 1)); over.Cmp(lost.bytes) > 0 {
 			lost.bytes = over

@@ -29,6 +29,7 @@ func TestMessages_Plans(t *testing.T) {
 		}
 		all = append(all, problems...)
 	}
+
 	check := func(platform reservation.Platform, before *plan.Topic, after plan.Topic) {
 		t.Helper()
 		c := cluster(live)
@@ -40,6 +41,7 @@ func TestMessages_Plans(t *testing.T) {
 		}
 		one(c.Check(c.Diff(before, after)))
 	}
+
 	held := asked("orders", 3, 2, live["orders"])
 	check("kafka", nil, asked("__consumer_offsets", 1, 1, none))
 	check("kafka", &held, asked("orders", 2, 2, held.Settings))
@@ -73,6 +75,7 @@ func TestMessages_Plans(t *testing.T) {
 			},
 		)
 	}
+
 	for _, evidence := range []plan.Evidence{
 		{Stored: measurement.Stored{Partitions: map[int32]int64{0: 5 * gib, 1: 0, 2: 0}}},
 		{Offsets: []measurement.Offsets{{End: 1500}, {}, {}}, Consumers: consumers},
@@ -81,6 +84,7 @@ func TestMessages_Plans(t *testing.T) {
 	} {
 		one(c.Deletion("orders").Warn(evidence))
 	}
+
 	loses := func(topic, settings string, local int64) {
 		after := c.With(c.Topics[topic], topicconfig.Change{Set: settingsOf(settings)})
 		loss, _ := c.Loss(topic, after)
@@ -94,6 +98,7 @@ func TestMessages_Plans(t *testing.T) {
 			one(loss.Reject(evidence))
 		}
 	}
+
 	loses("orders", "retention.ms=86400000", 0)
 	loses("orders", "cleanup.policy=compact,delete retention.ms=86400000", 0)
 	one(plan.Change{After: plan.Topic{Name: "orders", Unknown: map[string]bool{"config": true}}}.WarnUnknownLoss())

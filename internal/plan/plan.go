@@ -93,6 +93,7 @@ func (c *Cluster) Complete(before *Topic, asked Topic) Topic {
 		has.Partitions = cmp.Or(before.Partitions, live.Partitions)
 		has.ReplicationFactor = cmp.Or(before.ReplicationFactor, live.ReplicationFactor)
 	}
+
 	unknown := maps.Clone(asked.Unknown)
 	complete := func(name string, asked, has int64) int64 {
 		if count := cmp.Or(asked, has); count != 0 && !unknown[name] {
@@ -101,6 +102,7 @@ func (c *Cluster) Complete(before *Topic, asked Topic) Topic {
 		unknown[name] = true
 		return 0
 	}
+
 	asked.Partitions = complete("partitions", asked.Partitions, has.Partitions)
 	asked.ReplicationFactor = complete("replication_factor", asked.ReplicationFactor, has.ReplicationFactor)
 	asked.Unknown = unknown
@@ -116,6 +118,7 @@ func (c *Cluster) Diff(before *Topic, after Topic) Change {
 		filled.ReplicationFactor = cmp.Or(before.ReplicationFactor, live.ReplicationFactor) // it may have been -1
 		before = &filled
 	}
+
 	settings := topicconfig.Diff(held, after.Settings)
 	releases := releasesTiers(held, after)
 	settings.Remove = slices.DeleteFunc(settings.Remove, func(key string) bool {
@@ -182,6 +185,7 @@ func (c *Cluster) With(state State, change topicconfig.Change) State {
 			state.Settings[key] = value
 		}
 	}
+
 	return state
 }
 

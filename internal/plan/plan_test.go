@@ -27,6 +27,7 @@ func cluster(topics map[string]topicconfig.Settings) *plan.Cluster {
 		NewTopic: plan.State{Partitions: 1, ReplicationFactor: 2, Settings: topicconfig.KafkaDefaults()},
 		Tiering:  topicconfig.Tiering{Version: topicconfig.Version{Major: 4, Minor: 4}, System: topicconfig.SupportOn},
 	}
+
 	for name, own := range topics {
 		c.Topics[name] = plan.State{
 			Partitions:        3,
@@ -35,6 +36,7 @@ func cluster(topics map[string]topicconfig.Settings) *plan.Cluster {
 			Settings:          own.Over(topicconfig.KafkaDefaults()),
 		}
 	}
+
 	return c
 }
 
@@ -55,11 +57,13 @@ func TestComplete_OmittedCountsCauseNoChange(t *testing.T) {
 	if got := c.Complete(nil, asked("new", 0, 0, nil)); got.Partitions != 1 || got.ReplicationFactor != 2 {
 		t.Errorf("a new topic gets the cluster's defaults: %+v", got)
 	}
+
 	before := asked("t", 3, 0, nil) // replication_factor = -1 stays in the state as it was written
 	after := c.Complete(&before, asked("t", 0, 0, nil))
 	if change := c.Diff(&before, after); !change.Empty() || after.Partitions != 3 || after.ReplicationFactor != 2 {
 		t.Errorf("an existing topic must keep its counts: %+v", after)
 	}
+
 	c.NewTopic.Partitions = 0
 	if got := c.Complete(nil, asked("new", 0, 0, nil)); !got.Unknown["partitions"] {
 		t.Error("an unreadable default must be unknown")
@@ -76,15 +80,18 @@ func TestDiff_DisablesTieredStorageOnlyExplicitly(t *testing.T) {
 	if diff := cmp.Diff([]string{"flush.ms"}, change.Settings.Remove); diff != "" {
 		t.Error(diff)
 	}
+
 	if c.Diff(&before, asked("t", 3, 2, topicconfig.Settings{"flush.ms": "1"})).Empty() {
 		t.Error("the change is empty, so there is no warning that tiered storage stays enabled")
 	}
+
 	off := asked("t", 3, 2, topicconfig.Settings{"remote.storage.enable": "false"})
 	off.MayDeleteRemote = true
 	want := topicconfig.Settings{"remote.storage.enable": "false", "remote.log.delete.on.disable": "true"}
 	if diff := cmp.Diff(want, c.Diff(&before, off).Settings.Set); diff != "" {
 		t.Error(diff)
 	}
+
 	c.Platform = reservation.MSK
 	if got := c.Diff(&before, off).Settings.Set["remote.log.msk.disable.policy"]; got != "Delete" {
 		t.Errorf("on Amazon MSK the consent is %q", got)
@@ -112,6 +119,7 @@ func TestSteps_NeverReserveMoreThanBeforeOrAfter(t *testing.T) {
 				"min.insync.replicas": "1",
 			})
 		}
+
 		before, after := draw("before"), draw("after")
 		before.Settings["min.insync.replicas"] = fmt.Sprint(before.ReplicationFactor)
 		after.Settings["min.insync.replicas"] = fmt.Sprint(after.ReplicationFactor)
@@ -128,6 +136,7 @@ func TestSteps_NeverReserveMoreThanBeforeOrAfter(t *testing.T) {
 			}
 			return reserved.ReservedBytes
 		}
+
 		most, now := max(reserve(before), reserve(after)), before
 		for _, step := range c.Diff(&before, after).Steps() {
 			now.Settings = step.Settings.Set.Over(now.Settings)
@@ -135,6 +144,7 @@ func TestSteps_NeverReserveMoreThanBeforeOrAfter(t *testing.T) {
 			if step.ReplicationFactor == 0 {
 				now.ReplicationFactor = before.ReplicationFactor
 			}
+
 			before.ReplicationFactor = now.ReplicationFactor
 			if got := reserve(now); got > most {
 				t.Fatalf("a step reserves %d bytes, want at most %d", got, most)
@@ -143,6 +153,7 @@ func TestSteps_NeverReserveMoreThanBeforeOrAfter(t *testing.T) {
 				t.Fatalf("min.insync.replicas %s with %d replicas", least, now.ReplicationFactor)
 			}
 		}
+
 		if diff := cmp.Diff(after, now); diff != "" {
 			t.Fatalf("the steps do not lead to the plan:\n%s", diff)
 		}
@@ -191,6 +202,7 @@ func TestCheck_ServiceRestrictionsOnlyWarn(t *testing.T) {
 		if len(problems) > 0 && problems[0].Severity == problem.Advice {
 			problems = nil
 		}
+
 		if len(problems) > 0 != (test.want != "") ||
 			test.want != "" && (problems[0].Title != test.want || problems[0].Severity != problem.Warning) {
 			t.Errorf("%s %s with %d replicas: %+v", test.platform, test.setting, test.replicas, problems)

@@ -27,6 +27,7 @@ func (c Change) Steps() []Step {
 	if c.changesPartitions() {
 		partitions = []Step{{Partitions: c.After.Partitions}}
 	}
+
 	steps := slices.Concat(settings, partitions)
 	if c.changesReplicas() {
 		replicas := []Step{{ReplicationFactor: c.After.ReplicationFactor}}
@@ -36,6 +37,7 @@ func (c Change) Steps() []Step {
 			steps = slices.Concat(inSync, replicas, others, partitions)
 		}
 	}
+
 	return slices.DeleteFunc(steps, func(step Step) bool {
 		return step.Settings.Empty() && step.Partitions == 0 && step.ReplicationFactor == 0
 	})
@@ -48,6 +50,7 @@ func split(change topicconfig.Change, key string) (only, others []Step) {
 		one.Set[key] = value
 		delete(rest.Set, key)
 	}
+
 	for _, removed := range change.Remove {
 		if removed == key {
 			one.Remove = append(one.Remove, removed)
@@ -55,5 +58,6 @@ func split(change topicconfig.Change, key string) (only, others []Step) {
 			rest.Remove = append(rest.Remove, removed)
 		}
 	}
+
 	return []Step{{Settings: one}}, []Step{{Settings: rest}}
 }

@@ -51,6 +51,7 @@ func (c *Cluster) States(name string, topic *Change, tiers *Tiers) (withTopic, w
 	if topic == nil || !topic.Known() {
 		return nil, withTiers
 	}
+
 	planned := c.Result(*topic)
 	withTopic = append(withTopic, planned)
 	if tiers != nil {
@@ -67,6 +68,7 @@ func (c *Cluster) CheckTiers(name string, live State, topic *Change, tiers Tiers
 		return []problem.Problem{problem.Errorf("topic", "Platform does not support tiered storage settings",
 			"Topic %q cannot have tiered storage settings on platform %q. Remove this resource.", name, c.Platform)}
 	}
+
 	before, now, unknown := live, live, maps.Clone(tiers.Unknown)
 	if topic != nil {
 		if topic.After.Unknown["config"] {
@@ -78,6 +80,7 @@ func (c *Cluster) CheckTiers(name string, live State, topic *Change, tiers Tiers
 			before = State{}
 		}
 	}
+
 	return c.checkTiering(topicconfig.TieredChange{
 		Topic: name, Unknown: unknown, Changed: keysOf(tiers.Settings), MayDelete: tiers.MayDeleteRemote,
 	}, before, c.With(now, tiers.Settings))
@@ -88,6 +91,7 @@ func (c *Cluster) checkTiering(change topicconfig.TieredChange, before, after St
 	change.Before, change.After = before.Settings, after.Settings
 	change.Own = keysOf(topicconfig.Change{Set: after.Own})
 	change.OwnBefore = keysOf(topicconfig.Change{Set: before.Own})
+
 	// The other value, "None", is the default of tiered clusters (MSK Developer Guide, default configuration).
 	change.WasDisabled = before.Own[topicconfig.MSKDisablePolicy] == "Delete"
 	tiering := c.Tiering
@@ -142,13 +146,16 @@ func (c *Cluster) withConsent(live State, change topicconfig.Change, mayDeleteRe
 		}
 		return change
 	}
+
 	if !mayDeleteRemote || !topicconfig.Equal(topicconfig.RemoteStorageEnable, enable, "false") {
 		return change
 	}
+
 	flag := topicconfig.Settings{topicconfig.RemoteLogDeleteOnDisable: "true"}
 	if c.Platform == reservation.MSK {
 		flag = topicconfig.Settings{topicconfig.MSKDisablePolicy: "Delete"}
 	}
+
 	change.Set = change.Set.Over(flag) // an explicit setting takes precedence
 	return change
 }

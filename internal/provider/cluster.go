@@ -36,6 +36,7 @@ func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capa
 	if settings.PlanValidation != providerconfig.ValidateOffline {
 		c.Declared = snapshot.Declared
 	}
+
 	for _, broker := range snapshot.Brokers {
 		c.BrokerIDs = append(c.BrokerIDs, broker.ID)
 	}
@@ -78,5 +79,6 @@ func (c *cluster) reservationOf(state plan.State) reservation.Reservation {
 			Copies:     1,
 		}
 	}
+
 	return reserved
 }

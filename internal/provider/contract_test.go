@@ -36,11 +36,13 @@ func TestContract_IsBackwardCompatible(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		before := offer{}
 		for line := range strings.Lines(readText(file)) {
 			words := strings.Fields(line)
 			before[words[0]] = words[1:]
 		}
+
 		for _, broken := range now.breaks(before) {
 			t.Errorf("since %s, %s", filepath.Base(folder), broken)
 		}
@@ -82,6 +84,7 @@ func (o offer) breaks(before offer) (broken []string) {
 			}
 		}
 	}
+
 	for path, words := range o {
 		_, known := before[path]
 		_, parentKnown := before[path[:max(0, strings.LastIndex(path, "."))]]
@@ -92,6 +95,7 @@ func (o offer) breaks(before offer) (broken []string) {
 			}
 		}
 	}
+
 	slices.Sort(broken)
 	return broken
 }
@@ -112,6 +116,7 @@ func offered(t *testing.T) offer {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	o := offer{"provider": nil}
 	o.addBlock("provider", all.Provider.Block)
 	for kind, schemas := range map[string]map[string]*tfprotov6.Schema{
@@ -123,12 +128,14 @@ func offered(t *testing.T) offer {
 			o.addBlock(kind+"."+name, schema.Block)
 		}
 	}
+
 	for name, identity := range identities.IdentitySchemas {
 		o["identity."+name] = []string{"object-single"}
 		for _, a := range identity.IdentityAttributes {
 			o["identity."+name+"."+a.Name] = words(typeName(a.Type), "argument", true, "required", a.RequiredForImport)
 		}
 	}
+
 	for name, function := range all.Functions {
 		var parameters []string // callers depend on their order, not their names
 		for _, parameter := range function.Parameters {
@@ -140,6 +147,7 @@ func offered(t *testing.T) offer {
 		}
 		o.addType("function."+name+".result", function.Return.Type)
 	}
+
 	return o
 }
 
@@ -147,6 +155,7 @@ func (o offer) addBlock(path string, block *tfprotov6.SchemaBlock) {
 	for _, attribute := range block.Attributes {
 		o.addAttribute(path+"."+attribute.Name, attribute)
 	}
+
 	for _, inner := range block.BlockTypes {
 		path := path + "." + inner.TypeName
 		nesting := "block-" + strings.ToLower(inner.Nesting.String())
@@ -170,6 +179,7 @@ func (o offer) addAttribute(path string, a *tfprotov6.SchemaAttribute) {
 			o.addAttribute(inner+"."+nested.Name, nested)
 		}
 	}
+
 	o[path] = append(words(kind, "argument", a.Required || a.Optional, "required", a.Required, "computed", a.Computed,
 		"sensitive", a.Sensitive, "write-only", a.WriteOnly), named(a.Description)...)
 }

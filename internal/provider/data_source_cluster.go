@@ -98,11 +98,13 @@ func (d *clusterDataSource) Schema(_ context.Context, _ datasource.SchemaRequest
 func (d *clusterDataSource) Read(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse) {
 	var model clusterModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &model)...)
+
 	c, diags := d.session.openForReading(ctx)
 	resp.Diagnostics.Append(diags...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	settings := d.session.settings
 	model.Platform = types.StringValue(string(c.Platform))
 	model.ClusterID = types.StringValue(c.snapshot.ClusterID)
@@ -113,6 +115,7 @@ func (d *clusterDataSource) Read(ctx context.Context, req datasource.ReadRequest
 	if c.Tiering.System != topicconfig.SupportUnknown {
 		model.TieredStorage = types.BoolValue(c.Tiering.System == topicconfig.SupportOn)
 	}
+
 	model.Brokers = []brokerModel{}
 	for _, broker := range c.snapshot.Brokers {
 		b := brokerModel{ID: types.Int64Value(broker.ID), Rack: types.StringNull()}
@@ -121,6 +124,7 @@ func (d *clusterDataSource) Read(ctx context.Context, req datasource.ReadRequest
 		}
 		model.Brokers = append(model.Brokers, b)
 	}
+
 	model.Defaults = settingsMap(c.defaults())
 	model.CapacityBytes, model.LimitBytes = capacityAndLimit(storagelimit.ConfiguredLimit(settings.Quota))
 	model.Enforcement = types.StringValue(string(settings.Quota.Enforcement))

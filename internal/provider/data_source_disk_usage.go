@@ -78,6 +78,7 @@ func withUsage(attributes map[string]schema.Attribute) map[string]schema.Attribu
 	} {
 		attributes[name] = schema.Int64Attribute{Computed: true, MarkdownDescription: description}
 	}
+
 	return attributes
 }
 
@@ -118,6 +119,7 @@ func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaReque
 func (d *diskUsageDataSource) Read(ctx context.Context, req datasource.ReadRequest, resp *datasource.ReadResponse) {
 	var model diskUsageModel
 	resp.Diagnostics.Append(req.Config.Get(ctx, &model)...)
+
 	c, diags := d.session.openForReading(ctx)
 	resp.Diagnostics.Append(diags...)
 	if resp.Diagnostics.HasError() {
@@ -152,6 +154,7 @@ func brokerDisks(disks measurement.Disks, brokers []kafka.Broker) []brokerDiskMo
 	for _, broker := range brokers {
 		ids = append(ids, broker.ID)
 	}
+
 	slices.Sort(ids)
 	var models []brokerDiskModel
 	for _, id := range slices.Compact(ids) {
@@ -162,5 +165,6 @@ func brokerDisks(disks measurement.Disks, brokers []kafka.Broker) []brokerDiskMo
 		}
 		models = append(models, model)
 	}
+
 	return models
 }

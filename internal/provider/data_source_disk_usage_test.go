@@ -47,14 +47,17 @@ func TestDiskUsage_AgreesAcrossDataSources(t *testing.T) {
 	fake.CreateTopic(t, "customers", 1, map[string]string{"cleanup.policy": "compact"})
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
+
 	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "orders", 100, kafkatest.Every(time.Hour, 100)); err != nil {
 		t.Fatal(err)
 	}
+
 	fake.SetDisks(kafkatest.FakeDisks{
 		TotalBytes: 3_000_000_000, UsedBytes: 1_000_000_000,
 		Topics: map[string]int64{"orders": 356_400_000, "customers": 400_000_000},
 	})
 	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+usageBlocks)
+
 	fake.ForgetRequests()
 	got := tftest.PickJSON(w.Outputs(), "brokers", "topics", "orders", "why")
 	if diff := cmp.Diff(map[string]string{
@@ -77,6 +80,7 @@ func TestDiskUsage_WithoutDescribePermission(t *testing.T) {
 	}})
 	fake.CreateTopic(t, "orders", 1, nil)
 	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+usageBlocks)
+
 	got := w.Plan(tftest.Failure)
 	got.Contains(t, "Error: "+titleNoDisks, "--operation Describe --cluster")
 	if n := got.Count("Error:"); n != 1 {

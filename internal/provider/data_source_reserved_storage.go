@@ -103,6 +103,7 @@ func (d *reservedStorageDataSource) check(
 	for name := range model.PlannedTopics {
 		growth[name] = ledger.GrowthOf(name)
 	}
+
 	for _, name := range slices.SortedFunc(maps.Keys(growth), func(a, b string) int {
 		return cmp.Or(cmp.Compare(growth[b].Bytes, growth[a].Bytes), cmp.Compare(a, b))
 	}) {
@@ -138,6 +139,7 @@ func (m *reservedStorageModel) changes(c *cluster) ([]plan.Change, diag.Diagnost
 		}
 		changes = append(changes, change)
 	}
+
 	return changes, diags
 }
 

@@ -69,12 +69,14 @@ func (d *reservedStorageDataSource) Schema(
 	integer := func(description string) schema.Int64Attribute {
 		return schema.Int64Attribute{Computed: true, MarkdownDescription: description}
 	}
+
 	text := func(description string) schema.StringAttribute {
 		return schema.StringAttribute{Computed: true, MarkdownDescription: description}
 	}
 	names := func(description string) schema.ListAttribute {
 		return schema.ListAttribute{Computed: true, ElementType: types.StringType, MarkdownDescription: description}
 	}
+
 	resp.Schema = schema.Schema{
 		MarkdownDescription: "Computes the storage that all topics reserve, now and with a set of planned topics, " +
 			"and how much more fits within the storage limit.",

@@ -38,16 +38,19 @@ func (d *retentionTimelineDataSource) Read(
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	attributes := config.Attributes()
 	assumed, diags := d.assume(ctx, attributes)
 	resp.Diagnostics.Append(diags...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	inputs := map[string]attr.Value{}
 	for _, name := range functions.TimelineInputs {
 		inputs[name] = attributes[name]
 	}
+
 	input, err := functions.ReadTimeline(inputs, assumed)
 	if err != nil {
 		at := path.Empty()
@@ -58,6 +61,7 @@ func (d *retentionTimelineDataSource) Read(
 		resp.Diagnostics.AddAttributeError(at, "Retention timeline cannot be computed", err.Error()+".")
 		return
 	}
+
 	maps.Copy(attributes, functions.TimelineOutputs(input))
 	state, diags := types.ObjectValue(config.AttributeTypes(ctx), attributes)
 	resp.Diagnostics.Append(diags...)
@@ -76,10 +80,12 @@ func (d *retentionTimelineDataSource) assume(
 	if name == "" {
 		return functions.TimelineDefaults{Platform: string(d.session.settings.Platform)}, nil
 	}
+
 	c, diags := d.session.openForReading(ctx)
 	if diags.HasError() {
 		return functions.TimelineDefaults{}, diags
 	}
+
 	assumed := functions.TimelineDefaults{
 		Platform: string(c.Platform), Settings: c.NewTopic.Settings, Partitions: c.NewTopic.Partitions,
 	}
@@ -87,6 +93,7 @@ func (d *retentionTimelineDataSource) assume(
 	if diags.HasError() {
 		return assumed, diags
 	}
+
 	if isLive {
 		assumed.Settings, assumed.Partitions = live.Effective().Over(c.NewTopic.Settings), live.Partitions
 		if tfvalue.IsNull(inputs["throughput_bytes_per_second"]) {
@@ -96,6 +103,7 @@ func (d *retentionTimelineDataSource) assume(
 		return assumed, diag.Diagnostics{diag.NewAttributeErrorDiagnostic(path.Root("topic"), "Topic not found",
 			fmt.Sprintf("Topic %q does not exist. For a new topic, pass its planned settings in config.", name))}
 	}
+
 	if capabilities, err := d.session.client.Capabilities(ctx); err == nil {
 		assumed.Version = capabilities.Version
 		assumed.CheckMs, assumed.TaskMs = capabilities.CheckIntervalMs, capabilities.TaskIntervalMs

@@ -37,6 +37,7 @@ func timelineInputAttributes() map[string]schema.Attribute {
 			MarkdownDescription: description,
 		}
 	}
+
 	return map[string]schema.Attribute{
 		"topic": text("Name of the topic whose effective settings and partition count are used, along with the " +
 			"brokers' version and check intervals. If it does not exist yet, also set `config`. Without `topic`, the " +
@@ -74,6 +75,7 @@ func timelineOutputAttributes() map[string]schema.Attribute {
 	whole := func(description string) schema.Int64Attribute {
 		return schema.Int64Attribute{Computed: true, MarkdownDescription: description}
 	}
+
 	return map[string]schema.Attribute{
 		"summary": text("A short explanation of when and why the first record is deleted, and how to delete it " +
 			"sooner."),

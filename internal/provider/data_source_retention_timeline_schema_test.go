@@ -26,6 +26,7 @@ func TestRetentionTimeline_SchemaMatchesFunction(t *testing.T) {
 			read = append(read, name)
 		}
 	}
+
 	if diff := cmp.Diff(functions.TimelineInputs, read); diff != "" {
 		t.Error(diff)
 	}

@@ -20,6 +20,7 @@ func TestRetentionTimeline_ExistingTopicMatchesFunction(t *testing.T) {
 		"retention.ms": "432000000", "local.retention.ms": "172800000", "remote.storage.enable": "true",
 		"segment.ms": "86400000",
 	})
+
 	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+`
 data "kafkastorage_retention_timeline" "t" {
   topic                       = "orders"
@@ -41,6 +42,7 @@ output "function" {
   })
 }
 `)
+
 	values := w.Outputs()
 	data, _ := values["data"].(map[string]any)
 	function, _ := values["function"].(map[string]any)
@@ -49,6 +51,7 @@ output "function" {
 			t.Errorf("%s differs (-function +data):\n%s", name, diff)
 		}
 	}
+
 	if summary, _ := function["summary"].(string); !strings.HasPrefix(summary, "Kept for 5 d, but up to 6 d") {
 		t.Errorf("the summary is %q", summary)
 	}
@@ -68,6 +71,7 @@ data "kafkastorage_retention_timeline" "topic" {
   topic                       = "missing"
 }
 `)
+
 	refused := w.Plan(tftest.Failure)
 	refused.Contains(t, "disk_used_percent           = 80", "disk_used_percent: requires platform")
 	refused.Contains(t, "Topic not found", "pass its planned settings in config")

@@ -64,11 +64,13 @@ func (d *topicDataSource) Read(ctx context.Context, req datasource.ReadRequest, 
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	c, diags := d.session.openForReading(ctx)
 	resp.Diagnostics.Append(diags...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	topic, found, diags := d.session.findNow(ctx, c, model.Name.ValueString())
 	resp.Diagnostics.Append(diags...)
 	if !found && !diags.HasError() {
@@ -78,6 +80,7 @@ func (d *topicDataSource) Read(ctx context.Context, req datasource.ReadRequest, 
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	model.fill(c, topic)
 	model.usageModel = newUsageModel(d.session.usage(ctx, c, topic.Name))
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
@@ -89,6 +92,7 @@ func (m *topicDataModel) fill(c *cluster, topic kafka.Topic) {
 	m.TopicID, m.Internal = types.StringValue(topic.ID), types.BoolValue(topic.Internal || c.IsInternal(topic.Name))
 	m.Config = importedConfig(topic)
 	m.ReservedBytes, m.Reservation = tfvalue.Amount(computed.Amount()), functions.ReservationParts(computed)
+
 	m.Settings = map[string]topicSettingModel{}
 	for key, entry := range topic.Entries {
 		setting := topicSettingModel{
@@ -102,6 +106,7 @@ func (m *topicDataModel) fill(c *cluster, topic kafka.Topic) {
 		}
 		m.Settings[key] = setting
 	}
+
 	m.Replicas = []topicReplicasModel{}
 	for _, assignment := range topic.Assignments {
 		replicas := topicReplicasModel{

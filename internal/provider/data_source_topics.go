@@ -119,16 +119,19 @@ func (d *topicsDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	filter, diags := newTopicFilter(model.NamePrefix, model.NameRegex, model.IncludeInternal)
 	resp.Diagnostics.Append(diags...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	c, diags := d.session.openForReading(ctx)
 	resp.Diagnostics.Append(diags...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	if d.session.reporter.hasChanged() { // a read that is deferred to the apply must see the apply's changes
 		snapshot, err := d.session.client.Read(ctx)
 		if err != nil {
@@ -137,6 +140,7 @@ func (d *topicsDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		}
 		c = newCluster(d.session.settings, snapshot, kafka.Capabilities{})
 	}
+
 	names := filter.choose(c, c.snapshot.TopicNames())
 	model.Names = tfvalue.Strings(names)
 	model.UnreadableTopics = tfvalue.Strings(filter.choose(c, c.snapshot.UnreadableNames()))
@@ -154,5 +158,6 @@ func (d *topicsDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 			Unbounded:         types.BoolValue(computed.Unbounded),
 		}
 	}
+
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }

@@ -28,6 +28,7 @@ func TestReservedStorage_Totals(t *testing.T) {
 	fake.CreateTopic(t, "free", 1, map[string]string{"retention.bytes": "-1"})          // unbounded
 	fake.CreateTopic(t, "__offsets", 5, map[string]string{"cleanup.policy": "compact"}) // not counted
 	w := tftest.WithProvider(t, eventStreams(fake, 10737418240, ""))
+
 	totals := func(body string, want map[string]string) map[string]any {
 		t.Helper()
 		w.Write(dataBlock(body) + "output \"all\" {\n  value = data.kafkastorage_reserved_storage.all\n}\n")
@@ -39,6 +40,7 @@ func TestReservedStorage_Totals(t *testing.T) {
 		}
 		return values
 	}
+
 	totals("", map[string]string{
 		"live_bytes": "8241807360", "final_bytes": "8241807360", "peak_bytes": "8241807360",
 		"limit_bytes": "9663676416", "capacity_bytes": "10737418240", "available_bytes": "1421869056",
@@ -46,6 +48,7 @@ func TestReservedStorage_Totals(t *testing.T) {
 		"summary": `"7.6 GiB reserved, 7.6 GiB after this plan, limit 9.0 GiB, 1.3 GiB left; ` +
 			`not counted: 1 topic without a size limit"`,
 	})
+
 	planned := totals(`
   planned_topics = {
     kept = { partitions = 3 }
@@ -63,6 +66,7 @@ func TestReservedStorage_Totals(t *testing.T) {
 		"available_bytes": "-1925185536", // 9663676416 - 11588861952
 		"limit_exceeded":  "true", "unbounded_topics": `["free","new"]`,
 	})
+
 	topics, _ := planned["topics"].(map[string]any)
 	for name, want := range map[string]string{"kept": "5020581888", "new": "null", "compacted": "3221225472"} {
 		topic, _ := topics[name].(map[string]any)
@@ -95,6 +99,7 @@ func TestReservedStorage_EnforcementDependsOnReferences(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 10737418240, `enforcement = "off"`)+wiringTopics)
+
 	const deferred = "(depends on a resource or a module with changes pending)"
 	const taught = "planned_topics = local.topics\n  enforce = true"
 	const referring = "planned_topics = { for name, topic in kafkastorage_topic.t : name => " +
@@ -117,6 +122,7 @@ func TestReservedStorage_EnforcementDependsOnReferences(t *testing.T) {
 			t.Errorf("%s: exit %d, want %d and %q\n%s", c.wiring, got.Code, c.code, c.says, got.Text)
 		}
 	}
+
 	// The environment overrides enforce, and a plan without growth passes.
 	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "warn"
 	w.ConvergeWithWarnings(dataBlock(taught))
@@ -130,6 +136,7 @@ func TestTopicsDataSource_MatchesResource(t *testing.T) {
 	t.Parallel()
 	fake := awkwardCluster(t)
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Write(`
 data "kafkastorage_topics" "all" { include_internal = true }
 
@@ -166,11 +173,13 @@ output "differences" {
   ]
 }
 `)
+
 	w.Plan(tftest.Changes).
 		Contains(t, fmt.Sprintf("Plan: %d to import, 0 to add, 0 to change, 0 to destroy.", len(awkwardTopics)))
 	if diff := cmp.Diff(map[string]any{"differences": []any{}}, w.Outputs()); diff != "" {
 		t.Errorf("topics with inconsistent reservations:\n%s", diff)
 	}
+
 	w.Plan(tftest.NoChanges)
 	untouched(t, fake)
 }
@@ -196,6 +205,7 @@ output "shown" {
   ]
 }
 `)
+
 	for partitions, retention := range map[int]string{1: "1000", 3: "2000"} {
 		w.Write(topic("t", partitions+fake.Partitions("t"),
 			fmt.Sprintf(`config = { "retention.ms" = %s, "compression.type" = "gzip" }`, retention)))
@@ -221,6 +231,7 @@ output "found" {
   value = [data.kafkastorage_topics.all.names, data.kafkastorage_retention_timeline.t.topic]
 }
 `)
+
 	w.Write(topic("t", 1, ""))
 	if got := tftest.PickJSON(w.Outputs(), "found")["found"]; got != `[["t"],"t"]` {
 		t.Error(got)
@@ -232,6 +243,7 @@ func TestDataSources_Errors(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "secret", 1, nil)
+
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Topic: "secret", Code: "TOPIC_AUTHORIZATION_FAILED"})
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
 	errors := map[string]string{
@@ -239,15 +251,18 @@ func TestDataSources_Errors(t *testing.T) {
 		titleMayNotRead:         "data \"kafkastorage_topic\" \"secret\" {\n  name = \"secret\"\n}\n",
 		"Invalid planned topic": dataBlock("planned_topics = { a = {}, \"b|c\" = {} }\n  released_topics = [\"a\"]"),
 	}
+
 	all := ""
 	for _, block := range errors {
 		all += block
 	}
+
 	w.Write(all)
 	got := w.Plan(tftest.Failure)
 	for title := range errors {
 		got.Contains(t, "Error: "+title)
 	}
+
 	got.Contains(t, `"b|c" contains`)
 	w.Write("data \"kafkastorage_topics\" \"all\" {\n  name_regex = \"orders(\"\n}\n")
 	w.MustRun(tftest.Failure, "validate", "-no-color").Contains(t, titleRegex, `name_regex = "orders("`)

@@ -32,6 +32,7 @@ func TestDocs_Tables(t *testing.T) {
 			topicconfig.SegmentIndexBytes: parsed(index), topicconfig.CleanupPolicy: policy,
 		})
 	}
+
 	for _, table := range []struct {
 		page, columns string
 		given         int
@@ -119,6 +120,7 @@ func TestDocs_RetentionOutputs(t *testing.T) {
 	if len(outputs) != 2 {
 		t.Errorf("%d outputs", len(outputs))
 	}
+
 	for name, value := range outputs {
 		if text, _ := value.(string); !strings.Contains(page, "\n"+strings.TrimSpace(text)+"\n```") {
 			t.Errorf("the guide does not show the answer of %s:\n%s", name, text)
@@ -134,9 +136,11 @@ func TestDocs_TieredStorageErrors(t *testing.T) {
 	for _, match := range regexp.MustCompile(`(?m)^Error: (.*)$`).FindAllStringSubmatch(messages, -1) {
 		titles[match[1]] = true
 	}
+
 	for _, row := range tableRows(t, docs("guides/tiered-storage.md"), "| error |") {
 		listed[row[0]] = true
 	}
+
 	if diff := cmp.Diff(titles, listed); diff != "" {
 		t.Errorf("-messages +listed:\n%s", diff)
 	}
@@ -186,6 +190,7 @@ func tableRows(t *testing.T, page, header string) [][]string {
 	if !found {
 		t.Fatalf("the page has no table %q", header)
 	}
+
 	table, _, _ = strings.Cut(table, "\n\n")
 	var rows [][]string
 	for _, line := range strings.Split(strings.TrimSpace(table), "\n")[2:] {
@@ -195,6 +200,7 @@ func tableRows(t *testing.T, page, header string) [][]string {
 		}
 		rows = append(rows, cells)
 	}
+
 	return rows
 }
 

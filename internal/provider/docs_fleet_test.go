@@ -37,6 +37,7 @@ func newFleet(t *testing.T, fake *kafkatest.Fake) fleet {
 	if _, err := exec.LookPath("jq"); err != nil {
 		t.Skip("jq is not on PATH")
 	}
+
 	w := copyExample(t, "fleet")
 	// Modules require terraform init, which requires an installed provider.
 	mirror := t.TempDir()
@@ -44,16 +45,19 @@ func newFleet(t *testing.T, fake *kafkatest.Fake) fleet {
 	if err := os.MkdirAll(version, 0o700); err != nil {
 		t.Fatal(err)
 	}
+
 	if err := os.Symlink(
 		known(tftest.ProviderDir()),
 		filepath.Join(version, runtime.GOOS+"_"+runtime.GOARCH),
 	); err != nil {
 		t.Fatal(err)
 	}
+
 	rc := fmt.Appendf(nil, "provider_installation {\n  filesystem_mirror {\n    path = %q\n  }\n}\n", mirror)
 	if err := os.WriteFile(w.Env["TF_CLI_CONFIG_FILE"], rc, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], w.Env["KAFKASTORAGE_TLS_ENABLED"] = fake.Bootstrap(), "false"
 	w.Env["TF_CLI_ARGS"], w.Env["TF_CLI_ARGS_apply"] = "-no-color", "-auto-approve"
 	return fleet{w}
@@ -150,6 +154,7 @@ func TestDocs_FleetErrors(t *testing.T) {
 			t.Errorf("%d errors:\n%s", n, got.Text)
 		}
 	}
+
 	f.report().Contains(t, "The plan fails", "over the limit of 600.0 GiB by ")
 
 	f.shell(tftest.Success, "mv teams/orders.yaml teams/shipping.yaml")

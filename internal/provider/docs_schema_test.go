@@ -24,6 +24,7 @@ func TestDocs_NamesMatchSchemas(t *testing.T) {
 	for _, page := range pages() {
 		texts[page] = strings.Join(blocksOf(readText(page), "terraform"), "\n")
 	}
+
 	examples := os.DirFS(root + "examples")
 	if err := fs.WalkDir(examples, ".", func(path string, _ fs.DirEntry, err error) error {
 		if strings.HasSuffix(path, ".tf") || strings.HasSuffix(path, ".hcl") {
@@ -33,6 +34,7 @@ func TestDocs_NamesMatchSchemas(t *testing.T) {
 	}); err != nil {
 		t.Fatal(err)
 	}
+
 	schemas := offered(t)
 	for path, text := range texts {
 		file, problems := hclsyntax.ParseConfig([]byte(text), path, hcl.InitialPos)
@@ -67,6 +69,7 @@ func (o offer) compareBlock(block *hclsyntax.Block, text string) (wrong []string
 	case ourKind.MatchString(path):
 		return o.compare(block.Type+"."+block.Labels[0], block.Body)
 	}
+
 	return wrong
 }
 
@@ -97,6 +100,7 @@ func (o offer) compare(path string, node hclsyntax.Node) (wrong []string) {
 	default:
 		return nil
 	}
+
 	for name, value := range inner {
 		at := path + "." + name
 		if _, each := o[path+".*"]; each {
@@ -110,6 +114,7 @@ func (o offer) compare(path string, node hclsyntax.Node) (wrong []string) {
 			wrong = append(wrong, o.compare(at, value)...)
 		}
 	}
+
 	for at, words := range o {
 		name, below := strings.CutPrefix(at, path+".")
 		if below && !strings.Contains(name, ".") && slices.Contains(words, "required") && inner[name] == nil {

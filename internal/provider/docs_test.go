@@ -84,9 +84,11 @@ func TestDocs_EveryBlockWorks(t *testing.T) {
 			blocks[block] = fmt.Sprintf("%s, block %d", strings.TrimPrefix(page, root), i+1)
 		}
 	}
+
 	for _, file := range glob("examples/provider/*.tf", "examples/*s/*/*.tf", "examples/*s/*/*.hcl") {
 		blocks[readText(file)] = strings.TrimPrefix(file, root)
 	}
+
 	shortest := func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
 	sorted := slices.SortedFunc(maps.Keys(blocks), shortest)
 	for _, block := range sorted {
@@ -112,10 +114,12 @@ func runExample(t *testing.T, block string, others []string) {
 	if strings.Contains(block, `"event_streams"`) {
 		options = kafkatest.EventStreamsFake()
 	}
+
 	fake := kafkatest.StartFake(t, options)
 	if strings.Contains(block, "name_regex") {
 		fake.CreateTopic(t, "payments.booked", 4, map[string]string{"retention.bytes": "2147483648"})
 	}
+
 	declared := ""
 	for _, named := range namesResource.FindAllStringSubmatch(block, -1) {
 		declaration := fmt.Sprintf("resource %q %q {", named[1], named[2])
@@ -124,9 +128,11 @@ func runExample(t *testing.T, block string, others []string) {
 			declared += others[i]
 		}
 	}
+
 	for _, foreign := range foreignTopic.FindAllStringSubmatch(block+declared, -1) {
 		fake.CreateTopic(t, foreign[1], 3, nil)
 	}
+
 	w := tftest.NewWorkspace(t, "")
 	if strings.HasPrefix(block, "import {") { // first create the object to import
 		writeExample(w, fake, declared)
@@ -142,11 +148,13 @@ func runExample(t *testing.T, block string, others []string) {
 		w.Apply(tftest.Success)
 		declared = ""
 	}
+
 	writeExample(w, fake, block+declared)
 	w.Apply(tftest.Success)
 	if needsCluster.MatchString(block + declared) {
 		w.Plan(tftest.NoChanges)
 	}
+
 	for _, answer := range outputWithAnswer.FindAllStringSubmatch(block, -1) {
 		if got := w.MustRun(tftest.Success, "output", "-json", answer[1]).Text; strings.Trim(got, "\"\n") != answer[2] {
 			t.Errorf("%s = %s, the example says %s", answer[1], got, answer[2])
@@ -187,6 +195,7 @@ func TestDocs_StorageReport(t *testing.T) {
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "telemetry", 12, map[string]string{"retention.bytes": "21474836480"})
 	w := tftest.NewWorkspace(t, "")
+
 	writeExample(w, fake, blocksOf(page, "terraform")[0])
 	w.Env["KAFKASTORAGE_CAPACITY_BYTES"] = "1099511627776"
 	w.Plan(tftest.Changes, "-out=saved")
@@ -196,10 +205,12 @@ func TestDocs_StorageReport(t *testing.T) {
 	if err := json.Unmarshal([]byte(w.MustRun(tftest.Success, "show", "-json", "saved").Text), &plan); err != nil {
 		t.Fatal(err)
 	}
+
 	resources := plan.Prior.Values.RootModule.Resources
 	if len(resources) != 1 {
 		t.Fatalf("%d resources before the apply", len(resources))
 	}
+
 	report, _ := resources[0].Values["report"].(string)
 	if report == "" || !strings.Contains(page, report) {
 		t.Errorf("the page does not show this report:\n%s", report)
@@ -215,6 +226,7 @@ func TestDocs_Pipeline(t *testing.T) {
 	commands := strings.Split(blocksOf(page, "shell")[0], "\n")
 	plan, apply := strings.Fields(commands[0])[1:], strings.Fields(commands[1])[1:]
 	w := tftest.NewWorkspace(t, "")
+
 	ephemeral := blocksOf(page, "terraform")[0]
 	_, fromEnvironment, _ := strings.Cut(ephemeral, "\n}\n") // without the variable
 	fromEnvironment = strings.Replace(fromEnvironment, "password  = var.kafka_password", "", 1)
@@ -234,12 +246,14 @@ func TestDocs_Pipeline(t *testing.T) {
 			w.MustRun(tftest.Failure, apply...).Contains(t, "kafka_password")
 			w.Env[variable] = secret
 		}
+
 		w.MustRun(tftest.Success, apply...)
 		delete(w.Env, way.variable)
 		if written := stores(w, secret); written != way.stored {
 			t.Errorf("way %d: the password is in a file: %t", i, written)
 		}
 	}
+
 	w.Env[variable], w.Env["KAFKASTORAGE_CAPACITY_BYTES"] = secret, "1"
 	writeExample(w, fake, ephemeral+topic("t", 4, ""))
 	w.MustRun(tftest.Failure, plan...)
@@ -264,6 +278,7 @@ func TestDocs_Policy(t *testing.T) {
 	if os.Getenv("CI") != "true" {
 		t.Skip("only CI builds the Open Policy Agent, which takes minutes")
 	}
+
 	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, tieredFake())))
 	page := docs("guides/policies.md")
 	w.WriteFiles(map[string]string{"policy.rego": blocksOf(page, "rego")[0]})
@@ -272,6 +287,7 @@ func TestDocs_Policy(t *testing.T) {
 		body := fmt.Sprintf("replication_factor = 1\n  config = { \"retention.bytes\" = %d }", gibibytes<<30)
 		return topic(name, 1, body)
 	}
+
 	for _, test := range []struct{ input, configuration, denied string }{
 		{"%s", sized("a", 60), ""},
 		{
@@ -291,6 +307,7 @@ this plan adds 132460314624 bytes of reserved storage, more than 107374182400
 		w.Plan(tftest.Changes, "-out=saved")
 		_, plan, _ := strings.Cut(w.MustRun(tftest.Success, "show", "-json", "saved").Text, "{")
 		w.WriteFiles(map[string]string{"plan.json": fmt.Sprintf(test.input, "{"+plan)})
+
 		// The version suffix keeps OPA out of go.mod, and -p=1 leaves CPU time for parallel tests.
 		const program = "go run -p=1 github.com/open-policy-agent/opa@v1.22.4 "
 		opa := exec.CommandContext(t.Context(), "sh", "-c", program+command)

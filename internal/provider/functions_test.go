@@ -29,6 +29,7 @@ func TestFunctions_AcceptLooselyTypedArguments(t *testing.T) {
 		"parts": `reservation({ partitions = 2, replication_factor = 3, config = {
 			"retention.bytes" = 1073741824, "segment.bytes" = 536870912 } }, { platform = "kafka" })`,
 	}
+
 	for i, c := range []struct{ expression, want string }{
 		{`reserved_bytes({ partitions = 3, config = { "retention.bytes" = 1073741824, "segment.bytes" = "536870912",
 			"preallocate" = false } }, { platform = "event_streams" })`, "5020581888"},
@@ -54,12 +55,14 @@ func TestFunctions_AcceptLooselyTypedArguments(t *testing.T) {
 		name := fmt.Sprintf("o%d", i)
 		outputs[name], expected[name] = c.expression, c.want
 	}
+
 	got := tftest.NewWorkspace(t, expressions(outputs)).Outputs()
 	for name, want := range expected {
 		if fmt.Sprint(got[name]) != want {
 			t.Errorf("%s = %v, want %s", outputs[name], got[name], want)
 		}
 	}
+
 	parts, _ := got["parts"].(map[string]any)
 	for name, want := range map[string]string{
 		"partitions": "2", "copies": "3", "segments": "3", "unbounded": "false",
@@ -89,15 +92,18 @@ func TestFunctions_ErrorsNameTheAttribute(t *testing.T) {
 		`format_bytes(1, "short")`:                                           `"short"`,
 		`format_bytes(10 / 4)`:                                               "whole number: 2.5",
 	}
+
 	outputs, i := map[string]string{}, 0
 	for expression := range wrong {
 		outputs[fmt.Sprintf("o%d", i)] = expression
 		i++
 	}
+
 	got := tftest.NewWorkspace(t, expressions(outputs)).Plan(tftest.Failure)
 	if n := got.Count("Error:"); n != len(wrong) {
 		t.Errorf("%d errors, want %d:\n%s", n, len(wrong), got.Text)
 	}
+
 	for _, text := range wrong {
 		got.Contains(t, text)
 	}
@@ -122,6 +128,7 @@ locals {
   bytes = [for topic in local.topics : provider::kafkastorage::reserved_bytes(topic, { platform = "event_streams" })]
 }
 `)
+
 	w.Write("output \"x\" {\n  value = sum(local.bytes)\n}\n")
 	w.Plan(tftest.Failure).Contains(t, "sum")
 	w.Write("output \"x\" {\n  value = sum([for n in local.bytes : n if n != null])\n}\n")

@@ -36,6 +36,7 @@ func TestMain(m *testing.M) {
 			}
 		}
 	}
+
 	code := kafkatest.Main(m)
 	if err := tftest.Cleanup(); err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -135,6 +136,7 @@ func alter(t *testing.T, fake *kafkatest.Fake, topic string, settings map[string
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
 	defer cancel()
+
 	if err := fake.Alter(ctx, topic, settings); err != nil {
 		t.Fatal(err)
 	}

@@ -62,13 +62,16 @@ func TestImport_GeneratedConfigurationHasNoDiff(t *testing.T) {
 	t.Parallel()
 	fake := awkwardCluster(t)
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	var blocks strings.Builder
 	for i, name := range slices.Sorted(maps.Keys(awkwardTopics)) {
 		fmt.Fprintf(&blocks, "import {\n  to = kafkastorage_topic.t%d\n  id = %q\n}\n", i, name)
 	}
+
 	w.Write("import {\n  to = " + tieredT + "\n  id = \"tiered\"\n}\n")
 	plan := w.MustRun(tftest.Success, "plan", "-no-color", "-input=false", "-generate-config-out=tiered.txt")
 	plan.Contains(t, "1 to import, 0 to add, 0 to change")
+
 	w.Write(blocks.String())
 	summary := fmt.Sprintf("%d to import, 0 to add, 0 to change, 0 to destroy", len(awkwardTopics))
 	w.MustRun(tftest.Success, "plan", "-no-color", "-input=false", "-generate-config-out=generated.tf").
@@ -77,6 +80,7 @@ func TestImport_GeneratedConfigurationHasNoDiff(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if text := string(generated); strings.Contains(text, "throttled.replicas") ||
 		!strings.Contains(text, "9007199254740993") {
 		t.Errorf("generated:\n%s", text)
@@ -90,11 +94,13 @@ func TestTopicImport_MissingTopicAndEmptyConfig(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 2, nil)
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Write(topic("t", 2, "config = {}"))
 	w.MustRun(tftest.Failure, "import", "-no-color", "-input=false", topicT, "absent").
 		Contains(t, titleImport, `"absent"`)
 	w.MustRun(tftest.Failure, "import", "-no-color", "-input=false", topicT, "").Contains(t, titleImport)
 	importTopic(w, "t")
+
 	fake.ForgetRequests()
 	w.Apply(tftest.Success)
 	for kind := range fake.Requests() {
@@ -102,6 +108,7 @@ func TestTopicImport_MissingTopicAndEmptyConfig(t *testing.T) {
 			t.Errorf("%s was sent although no setting changed", kind)
 		}
 	}
+
 	w.Plan(tftest.NoChanges)
 }
 
@@ -117,6 +124,7 @@ func TestTopicImport_ByIdentityBlock(t *testing.T) {
 			"cluster_id": knownvalue.StringExact("kfake"), "name": knownvalue.StringExact("t"),
 		}),
 	}
+
 	resource.UnitTest(t, resource.TestCase{
 		TerraformVersionChecks:   []tfversion.TerraformVersionCheck{tfversion.SkipBelow(tfversion.Version1_12_0)},
 		ProtoV6ProviderFactories: factories,
@@ -140,6 +148,7 @@ func TestTopicIdentity_IncludesClusterID(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, kind := range []string{topicKind, "kafkastorage_topic_tiered_storage"} {
 		typ := identities.IdentitySchemas[kind].ValueType()
 		identity := func(cluster any) *tfprotov6.ResourceIdentityData {
@@ -151,6 +160,7 @@ func TestTopicIdentity_IncludesClusterID(t *testing.T) {
 			}
 			return &tfprotov6.ResourceIdentityData{IdentityData: &value}
 		}
+
 		imported := func(cluster any) *tfprotov6.ImportResourceStateResponse {
 			answer, err := server.ImportResourceState(
 				t.Context(), &tfprotov6.ImportResourceStateRequest{TypeName: kind, Identity: identity(cluster)},
@@ -163,10 +173,12 @@ func TestTopicIdentity_IncludesClusterID(t *testing.T) {
 		if said := imported("another").Diagnostics; len(said) != 1 || said[0].Summary != titleImportElsewhere {
 			t.Errorf("%s of another cluster: %v", kind, said)
 		}
+
 		answer := imported(nil)
 		if len(answer.Diagnostics) > 0 {
 			t.Fatal(answer.Diagnostics[0])
 		}
+
 		for _, prior := range []*tfprotov6.ResourceIdentityData{nil, identity(nil), identity("before it was rebuilt")} {
 			read, err := server.ReadResource(t.Context(), &tfprotov6.ReadResourceRequest{
 				TypeName: kind, CurrentState: answer.ImportedResources[0].State, CurrentIdentity: prior,

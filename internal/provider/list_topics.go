@@ -123,11 +123,13 @@ func (s *session) selectTopics(ctx context.Context, req list.ListRequest) (*clus
 	if diags.HasError() {
 		return nil, nil, diags
 	}
+
 	c, problems := s.openForReading(ctx)
 	diags.Append(problems...)
 	if diags.HasError() {
 		return nil, nil, diags
 	}
+
 	filter, problems := newTopicFilter(config.NamePrefix, config.NameRegex, config.IncludeInternal)
 	diags.Append(problems...)
 	if diags.HasError() {
@@ -137,5 +139,6 @@ func (s *session) selectTopics(ctx context.Context, req list.ListRequest) (*clus
 		diags.AddWarning("Some topics cannot be read", fmt.Sprintf("The results omit %s, including %q. %s",
 			units.Count(int64(len(hidden)), "topic"), hidden[0], s.settings.Login().Grant("*", "DescribeConfigs")))
 	}
+
 	return c, filter.choose(c, c.snapshot.TopicNames()), diags
 }

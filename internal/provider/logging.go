@@ -57,11 +57,13 @@ func (h *logHandler) Handle(ctx context.Context, line slog.Record) error {
 	} else {
 		ctx = tflog.NewSubsystem(ctx, kafkaLog, tflog.WithRootFields())
 	}
+
 	fields := map[string]any{}
 	line.Attrs(func(field slog.Attr) bool {
 		fields[field.Key] = field.Value.String()
 		return true
 	})
+
 	write := tflog.SubsystemTrace
 	switch {
 	case line.Level >= slog.LevelWarn:
@@ -71,6 +73,7 @@ func (h *logHandler) Handle(ctx context.Context, line slog.Record) error {
 	case line.Level >= slog.LevelDebug:
 		write = tflog.SubsystemDebug
 	}
+
 	write(ctx, kafkaLog, line.Message, fields)
 	return nil
 }

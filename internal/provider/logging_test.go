@@ -23,6 +23,7 @@ func TestLogger_UsesFieldsOfCurrentCall(t *testing.T) {
 	if logger.Enabled(root, -8) {
 		t.Error("TRACE is on")
 	}
+
 	got, err := tflogtest.MultilineJSONDecode(&text)
 	want := []map[string]any{
 		{"@level": "warn", "@message": "w", "@module": "provider.kafka", "took": "1s"},

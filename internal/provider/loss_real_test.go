@@ -45,6 +45,7 @@ func randomLoss(r *rand.Rand, i int) lossCase {
 		return pick("", `"retention.ms" = -1`, `"retention.ms" = 86400000`, `"retention.ms" = 864000000`) + "\n" +
 			pick("", "", `"retention.bytes" = 1048576`, `"retention.bytes" = 2500000`) + "\n"
 	}
+
 	c := lossCase{name: fmt.Sprintf("t%03d", i), tiered: r.IntN(4) == 0}
 	if c.tiered {
 		const tiers = `"segment.bytes" = 1048576
@@ -61,10 +62,12 @@ func randomLoss(r *rand.Rand, i int) lossCase {
 		c.before = settings("", "", compact)
 		c.after = settings("", "", "", compact, `"cleanup.policy" = "compact,delete"`)
 	}
+
 	pause := time.Duration(r.IntN(3)) * 5 * 24 * time.Hour
 	for range []int{0, 25, 30}[r.IntN(3)] {
 		c.ages = append(c.ages, pause+time.Duration(r.Int64N(int64(30*24*time.Hour))))
 	}
+
 	c.ordered = r.IntN(3) > 0
 	if c.ordered {
 		slices.SortFunc(c.ages, func(a, b time.Duration) int { return cmp.Compare(b, a) })
@@ -72,6 +75,7 @@ func randomLoss(r *rand.Rand, i int) lossCase {
 	if len(c.ages) > 0 && r.IntN(4) == 0 {
 		c.ages[r.IntN(len(c.ages))] = -30 * time.Minute
 	}
+
 	return c
 }
 
@@ -102,6 +106,7 @@ func planDetails(w *tftest.Workspace, code int, title string) map[string]string 
 			details[strings.Split(message.Diagnostic.Summary, `"`)[1]] = message.Diagnostic.Detail
 		}
 	}
+
 	return details
 }
 
@@ -116,6 +121,7 @@ func (c lossCase) onlyRelaxes() bool {
 		}
 		return uint64(value) // -1 becomes the largest
 	}
+
 	return limit(c.after, "retention.ms", 604800000) >= limit(c.before, "retention.ms", 604800000) &&
 		limit(c.after, "retention.bytes", -1) >= limit(c.before, "retention.bytes", -1) &&
 		(strings.Contains(c.before, "compact") || !strings.Contains(c.after, "compact"))
@@ -128,9 +134,11 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 	if err != nil {
 		cases = 12
 	}
+
 	c, random, rounds := freshReal(t, realTiered), rand.New(rand.NewPCG(28, 0)), int64(0)
 	c.create(kafkatest.RealTopic{Name: "sentinel", Partitions: 1, Settings: map[string]string{"retention.ms": "1"}})
 	w := tftest.WithProvider(t, protected(c))
+
 	var topics []lossCase
 	before, after := "", ""
 	for i := range cases {
@@ -138,6 +146,7 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 		topics = append(topics, one)
 		before, after = before+topic(one.name, 1, one.before), after+topic(one.name, 1, one.after)
 	}
+
 	w.Write(before)
 	w.Apply(tftest.Success)
 	for _, one := range topics {
@@ -145,6 +154,7 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 			return kafkatest.WriteAged(ctx, c.Bootstrap(), one.name, lossRecord, one.ages)
 		})
 	}
+
 	c.checked(&rounds)
 	had := map[string]kafkatest.Offsets{}
 	for _, one := range topics {
@@ -152,6 +162,7 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 			return !one.tiered || o.EarliestLocal == min(10, int64(len(one.ages)))
 		})
 	}
+
 	w.Write(after)
 	rejected, allowed := planDetails(w, tftest.Failure, titleNotAllowed), ""
 	for _, one := range topics {
@@ -166,6 +177,7 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 	warned := planDetails(w, tftest.Success, titleDeletes)
 	w.Apply(tftest.Success)
 	c.checked(&rounds)
+
 	count := map[string]int{}
 	for _, one := range topics {
 		said, start := warned[one.name], had[one.name].Earliest
@@ -178,17 +190,20 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 			}
 			most = (n + 0.1) * float64(unit)
 		}
+
 		now := c.AwaitOffsets(t, one.name, 0, func(o kafkatest.Offsets) bool {
 			return o.Earliest > start || most <= 11*lossRecord
 		})
 		lost := float64(now.Earliest-start) * lossRecord
 		consented := rejected[one.name] != "" || strings.Contains(one.after, `"remote.storage.enable" = false`)
 		count[fmt.Sprintf("consented %v, warned %v, lost %v", consented, said != "", lost > 0)]++
+
 		// With unordered timestamps, segments that one limit deletes may have blocked deletion by the other limit.
 		if lost > 0 && (said == "" || !consented) || most > 0 && lost > most && one.ordered {
 			t.Errorf("%s lost %.0f bytes: %q\n%s\n%s\n%v", one.name, lost, said, one.before, one.after, one.ages)
 		}
 	}
+
 	t.Log(count)
 }
 

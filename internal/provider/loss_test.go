@@ -21,9 +21,11 @@ func TestLoss_SendsOnlyNecessaryRequests(t *testing.T) {
 	fake.CreateTopic(t, "t", 1, week)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
+
 	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "t", 100, kafkatest.Every(time.Hour, 100)); err != nil {
 		t.Fatal(err)
 	}
+
 	w := tftest.WithProvider(t, plainKafka(fake))
 	w.Write(configured(`"retention.ms" = 604800000, "segment.ms" = "86400000"`))
 	importTopic(w, "t")
@@ -55,14 +57,17 @@ func TestLoss_SendsOnlyNecessaryRequests(t *testing.T) {
 			t.Errorf("%s: asks for offsets %d times, want %d", tt.configuration, n, tt.offsets)
 		}
 	}
+
 	// This topic has no reported size, and its remote tier is empty.
 	fake.CreateTopic(t, "empty", 1, map[string]string{"remote.storage.enable": "true"})
 	w.MustRun(tftest.Success, "state", "rm", topicT)
 	w.Write(topicAt("t", "empty", 1, ""))
 	importTopic(w, "empty")
+
 	w.Write("")
 	w.Plan(tftest.Changes).Omits(t, "Warning")
 	w.MustRun(tftest.Success, "state", "rm", topicT)
+
 	w.Header = providerBlock(fake.Bootstrap(), "adopt_existing = true")
 	w.Write(configured(`"retention.ms" = 90000000`))
 	w.Plan(tftest.Changes).Contains(t, "up to 75.0 MiB of it", titleLoses, `"segment.ms" = "86400000"`)

@@ -32,6 +32,7 @@ func TestMessages_ClusterResponses(t *testing.T) {
 			settings,
 		),
 	)
+
 	s := testSession(t, settings)
 	s.guard.checkNames(s.topics, "topic", "orders", "orders")
 	all = append(all, s.guard.checkNames(s.topics, "topic", "", "orders")...)

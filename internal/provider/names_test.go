@@ -56,6 +56,7 @@ func (a *addresses) change(random *rand.Rand, kind string, step int) readdressin
 		delete(a.blocks, block)
 		a.blocks[renamed] = topic
 	}
+
 	moved := fmt.Sprintf("moved {\n  from = %s\n  to = %s.%s\n}\n", address, kind, renamed)
 	imported := fmt.Sprintf("import {\n  to = %s.%s\n  id = %q\n}\n", kind, renamed, topic)
 	switch random.IntN(12) {
@@ -96,6 +97,7 @@ func (a *addresses) change(random *rand.Rand, kind string, step int) readdressin
 			replaced:            topic,
 		}
 	}
+
 	a.blocks[block] = fmt.Sprintf("new%d", step)
 	return readdressing{what: "another topic", legal: true}
 }
@@ -110,6 +112,7 @@ func (a addresses) write(w *tftest.Workspace, kind string, change readdressing) 
 	if change.createBeforeDestroy {
 		body += "\n  lifecycle {\n    create_before_destroy = true\n  }"
 	}
+
 	one := func(label, repeated, topic string) string {
 		return fmt.Sprintf("resource %q %q {\n  %s\n  %s = %s%s\n}\n", kind, label, repeated, argument, topic, body)
 	}
@@ -117,21 +120,25 @@ func (a addresses) write(w *tftest.Workspace, kind string, change readdressing) 
 	for label, topic := range a.blocks {
 		text += one(label, "", strconv.Quote(topic))
 	}
+
 	var pairs []string
 	for key, topic := range a.keys {
 		pairs = append(pairs, fmt.Sprintf("%s = %q", key, topic))
 	}
+
 	text += one("keys", "for_each = { "+strings.Join(pairs, ", ")+" }", "each.value")
 	text += fmt.Sprintf("locals {\n  list = split(\",\", %q)\n}\n", strings.Join(a.list, ","))
 	text += one("list", fmt.Sprintf("count = %d", len(a.list)), "local.list[count.index]")
 	for label, topic := range a.modules {
 		text += fmt.Sprintf("module %q {\n  source = \"./module\"\n  topic = %q\n}\n", label, topic)
 	}
+
 	w.Write(text)
 	folder := filepath.Join(w.Dir, "module")
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		w.T.Fatal(err)
 	}
+
 	module := tftest.RequiredProviders + "variable \"topic\" {}\n" + one("t", "", "var.topic")
 	if err := os.WriteFile(filepath.Join(folder, "main.tf"), []byte(module), 0o600); err != nil {
 		w.T.Fatal(err)
@@ -146,6 +153,7 @@ func TestNames_RefactoringLosesNoData(t *testing.T) {
 	if err != nil {
 		cases = 5
 	}
+
 	const walks, steps = 2, 10
 	for walk := range max(walks, cases/steps) {
 		t.Run(strconv.Itoa(walk), func(t *testing.T) {
@@ -164,6 +172,7 @@ func readdress(t *testing.T, seed uint64, steps int) {
 		blocks: map[string]string{"a": "a", "b": "b"}, keys: map[string]string{"k": "k", "l": "l"},
 		modules: map[string]string{"one": "one", "two": "two"}, list: []string{"x", "y", "z"},
 	}, topicKind
+
 	if seed%2 == 1 {
 		kind = "kafkastorage_topic_tiered_storage"
 		for _, topic := range now.topics() {
@@ -173,12 +182,14 @@ func readdress(t *testing.T, seed uint64, steps int) {
 			fake.CreateTopic(t, fmt.Sprintf("new%d", step), 1, nil)
 		}
 	}
+
 	// records returns a fingerprint that changes if a topic loses local or remote data.
 	records := func(topic string) string {
 		info := fake.Cluster.TopicInfo(topic)
 		if info == nil {
 			return "none"
 		}
+
 		writes := 0
 		for _, request := range fake.Received() {
 			if request.Name == "IncrementalAlterConfigs" && !request.ValidateOnly &&
@@ -186,8 +197,10 @@ func readdress(t *testing.T, seed uint64, steps int) {
 				writes++
 			}
 		}
+
 		return fmt.Sprintf("%x after %d writes", info.TopicID, writes)
 	}
+
 	w := tftest.WithProvider(t, plainKafka(fake))
 	now.write(w, kind, readdressing{})
 	w.MustRun(tftest.Success, "get", "-no-color")
@@ -201,10 +214,12 @@ func readdress(t *testing.T, seed uint64, steps int) {
 		for _, topic := range now.topics() {
 			before[topic] = records(topic)
 		}
+
 		w.Env["KAFKASTORAGE_ADOPT_EXISTING"] = strconv.FormatBool(adopt)
 		if change.taint != "" {
 			w.Taint(change.taint)
 		}
+
 		next.write(w, kind, change)
 		apply := []string{"apply", "-no-color", "-auto-approve", "-parallelism=" + parallelism}
 		got := w.Run(append(apply, change.options...)...)
@@ -213,17 +228,20 @@ func readdress(t *testing.T, seed uint64, steps int) {
 		if refused && change.legal {
 			t.Errorf("a valid change was rejected:\n%s", got.Text)
 		}
+
 		for topic, had := range before {
 			asked := topic == change.replaced || !slices.Contains(next.topics(), topic)
 			if has := records(topic); has != had && (refused || !asked) {
 				t.Errorf("%q was %s and is %s:\n%s", topic, had, has, got.Text)
 			}
 		}
+
 		for _, topic := range next.topics() {
 			if !refused && !fake.Has(topic) {
 				t.Errorf("%q is not there:\n%s", topic, got.Text)
 			}
 		}
+
 		if t.Failed() {
 			return
 		}
@@ -233,6 +251,7 @@ func readdress(t *testing.T, seed uint64, steps int) {
 			w.MustRun(tftest.Success, "untaint", "-no-color", change.taint)
 		}
 	}
+
 	now.write(w, kind, readdressing{})
 	w.Plan(tftest.NoChanges)
 }
@@ -262,6 +281,7 @@ func TestNames_StackPlanRejectsExistingTopic(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	answer, err := server.PlanResourceChange(t.Context(),
 		planRequest(t, schema.ResourceSchemas[topicKind], nil, "t", asking{partitions: 1, replicas: 1}))
 	if err != nil || len(answer.Diagnostics) == 0 || answer.Diagnostics[0].Summary != titleExists {
@@ -274,6 +294,7 @@ func TestNames_ErrorMentionsInheritedCreateBeforeDestroy(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Converge(topic("t", 1, "") + `
 resource "terraform_data" "after" {
   input = kafkastorage_topic.t.name
@@ -282,6 +303,7 @@ resource "terraform_data" "after" {
   }
 }
 `)
+
 	w.Apply(tftest.Failure, "-replace="+topicT).
 		Contains(t, "remove create_before_destroy here and from the resources that depend on it")
 	w.Plan(tftest.NoChanges)

@@ -27,6 +27,7 @@ func TestRealPermissions_GuideIsSufficientAndMinimal(t *testing.T) {
 		reserved = "storage_quota { capacity_bytes = 107374182400 }\n"
 		measured = "storage_quota {}\n"
 	)
+
 	for _, test := range []struct {
 		name        string
 		has, needed []kafkatest.Grant
@@ -45,6 +46,7 @@ func TestRealPermissions_GuideIsSufficientAndMinimal(t *testing.T) {
 			before, after := paymentTopics("old", 1, 1), paymentTopics("new", 2, test.replicas)
 			w := tftest.WithProvider(t, c.as(kafkatest.UserRoot, ""))
 			w.Converge(before)
+
 			w.Header = c.as(kafkatest.UserWriter, test.quota)
 			w.Write(after)
 			grants := slices.Concat(test.has, test.needed)
@@ -64,11 +66,13 @@ func TestRealPermissions_GuideIsSufficientAndMinimal(t *testing.T) {
 					}
 				}
 			}
+
 			c.SetGrants(t, kafkatest.UserWriter, grants...)
 			w.Plan(tftest.Changes).Omits(t, "kafka-acls.sh")
 			if strings.HasSuffix(test.name, "plans") {
 				w.Header = c.as(kafkatest.UserRoot, "")
 			}
+
 			w.Converge(after)
 			w.Destroy(tftest.Success)
 		})

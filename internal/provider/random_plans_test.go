@@ -77,6 +77,7 @@ func (p *randomPlan) measured() (refused bool) {
 			timed++
 		}
 	}
+
 	sum := int64(0)
 	for name, after := range p.asked {
 		before, isLive := p.live[name]
@@ -97,8 +98,10 @@ func (p *randomPlan) measured() (refused bool) {
 		case held && after.partitions > before.partitions:
 			will = min(up(size*after.partitions, before.partitions), after.most())
 		}
+
 		sum += max(0, will-size)
 	}
+
 	return sum > 0 && sum > room
 }
 
@@ -115,6 +118,7 @@ func (p *randomPlan) reserved() (refused bool) {
 			peak += reserves(topic)
 		}
 	}
+
 	for name, after := range p.asked {
 		before, isLive := p.live[name]
 		switch {
@@ -127,6 +131,7 @@ func (p *randomPlan) reserved() (refused bool) {
 			peak, grows = peak+max(reserves(before), reserves(after)), grows || reserves(after) > reserves(before)
 		}
 	}
+
 	return grows && peak > diskBytes*limitPercent/100
 }
 
@@ -150,6 +155,7 @@ func TestRandomPlans_MatchOracle(t *testing.T) {
 			p.live[name], p.stored[name] = topic, random.Int64N(500_000_000)
 			fake.CreateTopic(t, name, int32(topic.partitions), topic.settings())
 		}
+
 		states := importedStates(t, fake, slices.Collect(maps.Keys(p.live)))
 		for range plans {
 			p.ask(random)
@@ -169,6 +175,7 @@ func TestRandomPlans_MatchOracle(t *testing.T) {
 			}
 		}
 	}
+
 	for _, accounting := range []string{"measured", "reserved"} {
 		if n := refusals[accounting]; n < 30 || n > clusters*plans-30 {
 			t.Errorf("%s: %d of %d plans are rejected, so the sample is too one-sided", accounting, n, clusters*plans)
@@ -194,6 +201,7 @@ func importedStates(t *testing.T, fake *kafkatest.Fake, names []string) map[stri
 		}
 		states[name] = read.NewState
 	}
+
 	return states
 }
 
@@ -207,16 +215,19 @@ func refuses(
 		calls sync.WaitGroup
 		mu    sync.Mutex
 	)
+
 	for name, topic := range asked {
 		request := planRequest(t, schema.ResourceSchemas[topicKind], states[name], name, topic)
 		calls.Go(func() {
 			answer, err := server.PlanResourceChange(t.Context(), request)
 			mu.Lock()
 			defer mu.Unlock()
+
 			if err != nil {
 				t.Error(err)
 				return
 			}
+
 			for _, said := range answer.Diagnostics {
 				if said.Severity != tfprotov6.DiagnosticSeverityError {
 					continue
@@ -228,6 +239,7 @@ func refuses(
 			}
 		})
 	}
+
 	calls.Wait()
 	return refused
 }
@@ -241,12 +253,14 @@ func planRequest(
 	for key, value := range topic.settings() {
 		settings[key] = tftypes.NewValue(tftypes.String, value)
 	}
+
 	attributes := map[string]tftypes.Value{
 		"name":               tftypes.NewValue(tftypes.String, name),
 		"partitions":         tftypes.NewValue(tftypes.Number, topic.partitions),
 		"replication_factor": tftypes.NewValue(tftypes.Number, topic.replicas),
 		"config":             tftypes.NewValue(tftypes.Map{ElementType: tftypes.String}, settings),
 	}
+
 	config, kind := encoded(t, schema, attributes), schema.ValueType()
 	if state == nil {
 		none, err := tfprotov6.NewDynamicValue(kind, tftypes.NewValue(kind, nil))
@@ -266,6 +280,7 @@ func planRequest(
 		maps.Copy(held, attributes)
 		attributes = held
 	}
+
 	return &tfprotov6.PlanResourceChangeRequest{
 		TypeName: topicKind, PriorState: state, Config: config, ProposedNewState: encoded(t, schema, attributes),
 	}

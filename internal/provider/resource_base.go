@@ -65,5 +65,6 @@ func secondCallOfReplacement(
 	if mark != nil {
 		resp.Diagnostics.Append(resp.Private.SetKey(ctx, key, nil)...)
 	}
+
 	return mark != nil && req.State.Raw.IsNull() // the marker of an update is saved in the state
 }

@@ -67,8 +67,10 @@ func (r *tieredStorageResource) Create(ctx context.Context, req resource.CreateR
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &config)...)
 	timeout, diags := config.Timeouts.Create(ctx, defaultTimeout)
 	resp.Diagnostics.Append(diags...)
+
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
+
 	if !resp.Diagnostics.HasError() {
 		r.session.tiers.beginCreate(config.topic())
 		resp.Diagnostics.Append(r.apply(ctx, &config)...)
@@ -76,6 +78,7 @@ func (r *tieredStorageResource) Create(ctx context.Context, req resource.CreateR
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	c, _ := r.session.open(ctx) // apply has opened it
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, config.Topic)...)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &config)...)
@@ -85,6 +88,7 @@ func (r *tieredStorageResource) Create(ctx context.Context, req resource.CreateR
 func (r *tieredStorageResource) Read(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse) {
 	var state tieredStorageModel
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
+
 	c, err := r.session.open(ctx)
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, state.Topic)...)
 	if resp.Diagnostics.HasError() || r.session.settings.Unknown {
@@ -94,6 +98,7 @@ func (r *tieredStorageResource) Read(ctx context.Context, req resource.ReadReque
 		resp.Diagnostics.Append(r.session.reporter.unreachableOnce(err)...)
 		return
 	}
+
 	topic, found, diags := r.session.find(ctx, c, state.topic())
 	resp.Diagnostics.Append(diags...)
 	switch {
@@ -112,14 +117,17 @@ func (r *tieredStorageResource) Update(ctx context.Context, req resource.UpdateR
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &config)...)
 	timeout, diags := config.Timeouts.Update(ctx, defaultTimeout)
 	resp.Diagnostics.Append(diags...)
+
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
+
 	if !resp.Diagnostics.HasError() {
 		resp.Diagnostics.Append(r.apply(ctx, &config)...)
 	}
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	c, _ := r.session.open(ctx) // apply has opened it
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, config.Topic)...)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &config)...)
@@ -132,6 +140,7 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 	if err != nil {
 		return s.reporter.unreachable(err)
 	}
+
 	topic, err := s.client.Reread(ctx, name)
 	if kafka.IsUnknownTopic(err) {
 		missing := problem.Errorf("topic", "Topic does not exist",
@@ -139,12 +148,14 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 				referToTopic, name)
 		return s.reporter.report([]problem.Problem{missing}, tieredAttribute)
 	}
+
 	if err != nil {
 		return s.reporter.report(
 			[]problem.Problem{s.reporter.rejection(err, "change", name, topicconfig.Change{})},
 			tieredAttribute,
 		)
 	}
+
 	live := stateOf(topic, c.NewTopic.Settings)
 	asked, _ := config.settings()
 	tiers := c.DiffTiers(live, heldTiers(live.Own, live.Settings), asked, nil, config.DeleteRemoteData.ValueBool())
@@ -157,6 +168,7 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 		}
 		s.reporter.recordChange(ctx, "changed the tiered settings of", name)
 	}
+
 	config.ID = config.Topic
 	if config.ReservedBytes.IsUnknown() || config.RemoteReservedBytes.IsUnknown() {
 		reserved, err := c.Reserve(c.With(live, tiers.Settings))
@@ -165,6 +177,7 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 		}
 		config.setReservation(reserved)
 	}
+
 	return nil
 }
 
@@ -175,6 +188,7 @@ func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteR
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
 	timeout, diags := state.Timeouts.Delete(ctx, defaultTimeout)
 	resp.Diagnostics.Append(diags...)
+
 	s, name := r.session, state.topic()
 	c, err := s.open(ctx)
 	if err != nil {
@@ -183,12 +197,15 @@ func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteR
 	if resp.Diagnostics.HasError() || s.tiers.keeps(name, &resp.Diagnostics) {
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
+
 	topic, err := s.client.Reread(ctx, name)
 	if kafka.IsUnknownTopic(err) {
 		return // the settings were deleted with the topic
 	}
+
 	var problems []problem.Problem
 	live := stateOf(topic, c.NewTopic.Settings)
 	tiers := c.disable(live, state.DeleteRemoteData.ValueBool())
@@ -198,9 +215,11 @@ func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteR
 			err = s.client.Change(ctx, name, tiers.Settings)
 		}
 	}
+
 	if err != nil {
 		problems = []problem.Problem{s.reporter.rejection(err, "change", name, tiers.Settings)}
 	}
+
 	resp.Diagnostics.Append(s.reporter.report(problems, func(string) path.Path { return path.Empty() })...)
 	if !resp.Diagnostics.HasError() {
 		s.reporter.recordChange(ctx, "removed the tiered settings of", name)

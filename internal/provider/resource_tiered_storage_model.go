@@ -41,6 +41,7 @@ func (m *tieredStorageModel) settings() (settings topicconfig.Settings, unknown 
 			settings[key] = strconv.FormatBool(value.ValueBool())
 		}
 	}
+
 	numbers := map[string]types.Int64{
 		topicconfig.LocalRetentionMs: m.LocalRetentionMs, topicconfig.LocalRetentionBytes: m.LocalRetentionBytes,
 	}
@@ -51,6 +52,7 @@ func (m *tieredStorageModel) settings() (settings topicconfig.Settings, unknown 
 			settings[key] = strconv.FormatInt(value.ValueInt64(), 10)
 		}
 	}
+
 	return settings, unknown
 }
 
@@ -75,6 +77,7 @@ func (m *tieredStorageModel) fill(c *cluster, topic kafka.Topic) {
 		}
 		return types.Int64Null()
 	}
+
 	m.ID, m.Topic = types.StringValue(topic.Name), types.StringValue(topic.Name)
 	m.Enabled = types.BoolValue(held.IsTiered())
 	m.LocalRetentionMs = number(topicconfig.LocalRetentionMs)
@@ -83,6 +86,7 @@ func (m *tieredStorageModel) fill(c *cluster, topic kafka.Topic) {
 	if value, ok := held[topicconfig.RemoteLogCopyDisable]; ok {
 		m.CopyDisabled = types.BoolValue(topicconfig.Equal(topicconfig.RemoteLogCopyDisable, value, "true"))
 	}
+
 	m.setReservation(c.reserved(topic))
 }
 

@@ -84,10 +84,12 @@ func TestRealTiered_BothLimitsChangeInOnePlan(t *testing.T) {
 		return configured(fmt.Sprintf(`"segment.bytes" = 1048576, "retention.bytes" = %d`, total<<20)) +
 			tiered(reference, fmt.Sprintf("local_retention_bytes = %d", local<<20))
 	}
+
 	w.Converge(limits(20, 5))
 	w.Converge(limits(60, 40)) // 40 exceeds the previous total
 	w.ExpectError(limits(20, 5), titleLocalLonger)
 	w.Converge(limits(60, 5))
+
 	w.Write(limits(20, 5))
 	w.Apply(tftest.Success, "-refresh=false") // the other resource's earlier change is not drift
 	w.Plan(tftest.NoChanges)
@@ -125,6 +127,7 @@ func TestRealTiered_RulesMatchEachKafkaVersion(t *testing.T) {
 			if i > 0 { // the shared cluster already runs the first version
 				options.Version = release
 			}
+
 			c := freshReal(t, options)
 			configuration, want := "", []string{}
 			for row, settings := range tieredRules {
@@ -132,6 +135,7 @@ func TestRealTiered_RulesMatchEachKafkaVersion(t *testing.T) {
 				for _, key := range slices.Sorted(maps.Keys(settings)) {
 					lines = append(lines, fmt.Sprintf("%q = %q", key, settings[key]))
 				}
+
 				configuration += topic(name, 1, "config = { "+strings.Join(lines, ", ")+" }")
 				ctx, cancel := context.WithTimeout(t.Context(), realTimeout)
 				err := c.client.ProbeCreate(ctx, kafkatest.RealTopic{Name: name, Partitions: 1, Settings: settings})
@@ -143,12 +147,14 @@ func TestRealTiered_RulesMatchEachKafkaVersion(t *testing.T) {
 					want = append(want, name)
 				}
 			}
+
 			head := providerBlock(c.Bootstrap(), "plan_validation = \"offline\"\n  advice = false")
 			w := tftest.NewWorkspace(t, head+configuration)
 			var got []string
 			for _, refused := range refusedTopic.FindAllStringSubmatch(w.Plan(tftest.Failure).Flat(), -1) {
 				got = append(got, refused[1])
 			}
+
 			slices.Sort(got)
 			if got = slices.Compact(got); !slices.Equal(got, want) {
 				t.Errorf("the plan refuses %v, the brokers %v", got, want)

@@ -27,6 +27,7 @@ func TestTieredStorage_Lifecycle(t *testing.T) {
 	own := map[string]string{"retention.bytes": "107374182400"}
 	fake.CreateTopic(t, "orders", 2, own)
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	for _, step := range []struct{ body, enabled, key, value string }{
 		{"local_retention_ms = 86400000", "true", "local.retention.ms", "86400000"},
 		{"copy_disabled = true", "true", "remote.log.copy.disable", "true"},
@@ -38,6 +39,7 @@ func TestTieredStorage_Lifecycle(t *testing.T) {
 		maps.Copy(want, own)
 		sets(t, fake, "orders", want)
 	}
+
 	// 2 partitions × 3 replicas × 5473566720 bytes, and one remote copy of 2 × (100 GiB + 1 GiB).
 	w.ExpectState(tieredT, map[string]string{
 		"id": `"orders"`, "enabled": "true", "local_retention_ms": "null",
@@ -60,6 +62,7 @@ func TestTieredStorage_BothResourcesCheckSameRules(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	for _, c := range []struct{ title, total, setting, attribute string }{
 		{titleLocalLonger, `"retention.bytes" = 512`, `"local.retention.bytes" = 1024`, "local_retention_bytes = 1024"},
 		// The total is inherited.
@@ -70,6 +73,7 @@ func TestTieredStorage_BothResourcesCheckSameRules(t *testing.T) {
 		w.ExpectError(configured(c.total+", "+c.setting+", "+tieredOn), c.title)
 		w.ExpectError(configured(c.total)+tiered(reference, c.attribute), c.title)
 	}
+
 	w.ExpectError(tiered(`"bad/name"`, ""), titleName)
 	w.Write(tiered(`"absent"`, ""))
 	w.Apply(tftest.Failure).Contains(t, "Error: "+titleNoTopic, "topic = kafkastorage_topic.NAME.name")
@@ -81,6 +85,7 @@ func TestTieredStorage_MovesSettingsBetweenResources(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	byConfig := configured(
 		`"retention.ms" = "604800000", "remote.storage.enable" = "true", "local.retention.ms" = "86400000"`,
 	)
@@ -88,11 +93,13 @@ func TestTieredStorage_MovesSettingsBetweenResources(t *testing.T) {
 	w.Converge(byConfig)
 	held := fake.Overrides("t")
 	w.ExpectError(byConfig+byResource, titleTwoOwners)
+
 	fake.ForgetRequests()
 	w.Converge(configured(`"retention.ms" = "604800000"`) + byResource)
 	if n := fake.Requests()["IncrementalAlterConfigs"]; n != 0 {
 		t.Errorf("the hand-over sent %d changes", n)
 	}
+
 	w.Write(byConfig)
 	w.Plan(tftest.Failure)
 	w.Converge(byConfig + forget(tieredT))
@@ -117,11 +124,13 @@ func TestTieredStorage_DisablingRequiresConsent(t *testing.T) {
 	w.Converge(own + tiered(reference, ""))
 	w.ExpectError(own+tiered(reference, "enabled = false"), titleConsent)
 	w.ExpectError(own, titleConsent)
+
 	w.Write(own + tiered(reference, ""))
 	w.Taint(tieredT)
 	w.Apply(tftest.Failure).Contains(t, titleConsent)
 	w.MustRun(tftest.Success, "untaint", "-no-color", tieredT)
 	w.Destroy(tftest.Failure).Contains(t, titleConsent)
+
 	w.Write(own + tiered(reference, consents))
 	w.Destroy(tftest.Failure).Contains(t, titleConsent)
 	sets(t, fake, "t", map[string]string{"remote.storage.enable": "true"})

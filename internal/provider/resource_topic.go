@@ -76,6 +76,7 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &config)...)
 	timeout, diags := config.Timeouts.Create(ctx, defaultTimeout)
 	resp.Diagnostics.Append(diags...)
+
 	s := r.session
 	c, err := s.open(ctx)
 	if err != nil {
@@ -84,8 +85,10 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
+
 	name := config.name()
 	deleted := s.topics.beginCreate(name)
 	s.replacements.remove(replacedTopic(name))
@@ -99,6 +102,7 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	case topic.Name != "":
 		s.reporter.recordChange(ctx, "created", name)
 	}
+
 	if err != nil {
 		found := s.reporter.rejection(err, "create", name, topicconfig.Change{Set: config.topic().Settings})
 		if topic.Name != "" {
@@ -109,6 +113,7 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	if topic.Name == "" {
 		return
 	}
+
 	config.fillCreated(c, topic)
 	resp.Diagnostics.Append(saveClusterID(ctx, resp.Private, c)...)
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, config.Name)...)
@@ -150,6 +155,7 @@ func (r *topicResource) adopt(ctx context.Context, c *cluster, config *topicMode
 	if err != nil {
 		return kafka.Topic{}, err
 	}
+
 	wanted := config.topic()
 	held := &plan.Topic{
 		Name:              name,
@@ -158,11 +164,13 @@ func (r *topicResource) adopt(ctx context.Context, c *cluster, config *topicMode
 		Settings:          live.Overrides(),
 	}
 	maps.DeleteFunc(held.Settings, func(key, _ string) bool { return !takesOver(key, wanted.Settings) })
+
 	for _, step := range c.Diff(held, wanted).Steps() {
 		if err := r.write(ctx, name, step); err != nil {
 			return kafka.Topic{}, err
 		}
 	}
+
 	s.reporter.recordChange(ctx, "adopted", name)
 	return live, nil
 }
@@ -183,17 +191,20 @@ func (r *topicResource) write(ctx context.Context, name string, step plan.Step) 
 func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse) {
 	var state topicModel
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
+
 	s := r.session
 	c, err := s.open(ctx)
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, state.Name)...)
 	if resp.Diagnostics.HasError() || s.settings.Unknown {
 		return // keep the state while the cluster's address is unknown
 	}
+
 	s.topics.noteRead(state.name())
 	if err != nil {
 		resp.Diagnostics.Append(s.reporter.unreachableOnce(err)...)
 		return
 	}
+
 	topic, found, diags := s.find(ctx, c, state.name())
 	resp.Diagnostics.Append(diags...)
 	switch {
@@ -207,6 +218,7 @@ func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp
 			s.moving(ctx, topic.Name) {
 			topic.ReplicationFactor = had // during a reassignment, metadata lists both old and new replicas
 		}
+
 		before := state
 		state.fill(c, topic)
 		if !reflect.DeepEqual(state, before) {
@@ -222,6 +234,7 @@ func (r *topicResource) Update(ctx context.Context, req resource.UpdateRequest, 
 	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
 	timeout, diags := config.Timeouts.Update(ctx, defaultTimeout)
 	resp.Diagnostics.Append(diags...)
+
 	s := r.session
 	c, err := s.open(ctx)
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, state.Name)...)
@@ -231,8 +244,10 @@ func (r *topicResource) Update(ctx context.Context, req resource.UpdateRequest, 
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
+
 	before := state.topic()
 	for _, step := range c.Diff(&before, c.Complete(&before, config.topic())).Steps() {
 		if err := r.write(ctx, config.name(), step); err != nil {
@@ -262,6 +277,7 @@ func (m *topicModel) apply(step plan.Step, config topicModel) {
 		m.ReplicationFactor = config.ReplicationFactor
 		return
 	}
+
 	elements := map[string]attr.Value{}
 	maps.Copy(elements, m.Config.Elements())
 	for key := range step.Settings.Set {
@@ -269,6 +285,7 @@ func (m *topicModel) apply(step plan.Step, config topicModel) {
 			elements[key] = value
 		}
 	}
+
 	for _, key := range step.Settings.Remove {
 		delete(elements, key)
 	}
@@ -282,6 +299,7 @@ func (r *topicResource) Delete(ctx context.Context, req resource.DeleteRequest, 
 	state.loadClusterID(ctx, req.Private)
 	timeout, diags := state.Timeouts.Delete(ctx, defaultTimeout)
 	resp.Diagnostics.Append(diags...)
+
 	s, name := r.session, state.name()
 	c, err := s.open(ctx)
 	if err != nil {
@@ -290,6 +308,7 @@ func (r *topicResource) Delete(ctx context.Context, req resource.DeleteRequest, 
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	resp.Diagnostics.Append(s.reporter.report(s.guard.checkDelete(ctx, c, &state), topicAttribute)...)
 	if resp.Diagnostics.HasError() {
 		return
@@ -297,12 +316,15 @@ func (r *topicResource) Delete(ctx context.Context, req resource.DeleteRequest, 
 	if s.topics.keeps(name, &resp.Diagnostics) {
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
+
 	if err := s.client.Delete(ctx, name); err != nil {
 		problems := []problem.Problem{s.reporter.rejection(err, "delete", name, topicconfig.Change{})}
 		resp.Diagnostics.Append(s.reporter.report(problems, topicAttribute)...)
 		return
 	}
+
 	s.reporter.recordChange(ctx, "deleted", name)
 }

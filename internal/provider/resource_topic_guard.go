@@ -32,6 +32,7 @@ func (g *topicGuard) checkNames(n *nameUse, what, before, after string) []proble
 	if before == after {
 		after = ""
 	}
+
 	for _, name := range []string{before, after} {
 		if name != "" && n.use(name) {
 			g.session.replacements.retract(replacedTopic(name)) // the block was renamed, not tainted
@@ -139,6 +140,7 @@ func (g *topicGuard) checkCurrent(c *cluster, state *topicModel) []problem.Probl
 	case state.isAnother(c):
 		return planAgain(state.name(), "was recreated")
 	}
+
 	now := *state
 	now.fill(c, live)
 	had, has := state.topic(), now.topic()
@@ -146,13 +148,16 @@ func (g *topicGuard) checkCurrent(c *cluster, state *topicModel) []problem.Probl
 	if has.Partitions != had.Partitions {
 		changed = append(changed, fmt.Sprintf("partitions = %d", has.Partitions))
 	}
+
 	settings := topicconfig.Diff(had.Settings, has.Settings)
 	for _, key := range settings.Set.Keys() {
 		changed = append(changed, fmt.Sprintf("%q = %q", key, settings.Set[key]))
 	}
+
 	for _, key := range settings.Remove {
 		changed = append(changed, fmt.Sprintf("no %q", key))
 	}
+
 	if changed == nil {
 		return nil
 	}
@@ -177,6 +182,7 @@ func (g *topicGuard) checkDelete(ctx context.Context, c *cluster, state *topicMo
 			"Topic %q would be deleted with all its records. If that is intended, set deletion_protection = false, "+
 				"apply, and plan again. If the topic is tainted, run terraform untaint ADDRESS first.", name)}
 	}
+
 	if c == nil {
 		return nil
 	}
@@ -198,6 +204,7 @@ func (g *topicGuard) notInState(c *cluster, name string) []problem.Problem {
 			"If the topic or the cluster was recreated, apply once with the topic in the configuration, then delete " +
 			"it.\nTo stop managing it without deleting it: terraform state rm ADDRESS"
 	}
+
 	return []problem.Problem{found}
 }
 

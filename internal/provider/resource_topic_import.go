@@ -64,6 +64,7 @@ func (r *resourceBase) importState(
 		resp.Diagnostics.Append(clusterUnknown())
 		return
 	}
+
 	c, err := r.session.open(ctx)
 	if err != nil {
 		resp.Diagnostics.Append(r.session.reporter.unreachable(err)...)
@@ -71,6 +72,7 @@ func (r *resourceBase) importState(
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	name := named.Name.ValueString()
 	if id := named.ClusterID.ValueString(); id != "" && id != c.snapshot.ClusterID {
 		resp.Diagnostics.AddError("Cannot import a topic from a different cluster", fmt.Sprintf(
@@ -78,6 +80,7 @@ func (r *resourceBase) importState(
 				"cluster_id or bootstrap_servers, or omit cluster_id.", name, id, c.snapshot.ClusterID))
 		return
 	}
+
 	_, found, diags := r.session.find(ctx, c, name)
 	resp.Diagnostics.Append(diags...)
 	if !found && !diags.HasError() {
@@ -89,6 +92,7 @@ func (r *resourceBase) importState(
 	if resp.Diagnostics.HasError() {
 		return
 	}
+
 	resp.Diagnostics.Append(resp.State.SetAttribute(ctx, path.Root(attribute), name)...)
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, named.Name)...)
 }

@@ -54,6 +54,7 @@ func (m *topicModel) topic() plan.Topic {
 			unknown[name] = true
 		}
 	}
+
 	consent, _ := settingsOf(m.AllowDataLoss)
 	return plan.Topic{
 		Name: m.Name.ValueString(), Partitions: m.Partitions.ValueInt64(),
@@ -70,6 +71,7 @@ func settingsOf(config types.Map) (settings topicconfig.Settings, unknown map[st
 	if config.IsUnknown() {
 		unknown["config"] = true
 	}
+
 	for key, element := range config.Elements() {
 		value, isString := element.(types.String)
 		switch {
@@ -80,6 +82,7 @@ func settingsOf(config types.Map) (settings topicconfig.Settings, unknown map[st
 			settings[key] = value.ValueString()
 		}
 	}
+
 	return settings, unknown
 }
 
@@ -92,6 +95,7 @@ func (m *topicModel) complete(state *topicModel, after plan.Topic) {
 			*value = types.Int64Value(planned)
 		}
 	}
+
 	count(&m.Partitions, "partitions", after.Partitions)
 	count(&m.ReplicationFactor, "replication_factor", after.ReplicationFactor)
 	m.ID, m.TopicID = m.Name, types.StringUnknown()
@@ -137,6 +141,7 @@ func mergeConfig(prior types.Map, topic kafka.Topic, imported bool) types.Map {
 			elements[key] = element
 		}
 	}
+
 	for key, entry := range topic.Entries {
 		value, listed := written[key]
 		switch {
@@ -151,6 +156,7 @@ func mergeConfig(prior types.Map, topic kafka.Topic, imported bool) types.Map {
 			elements[key] = types.StringValue(entry.Value)
 		}
 	}
+
 	if len(elements) == 0 && prior.IsNull() {
 		return types.MapNull(types.StringType)
 	}
@@ -170,5 +176,6 @@ func manages(key string, written topicconfig.Settings, imported bool) bool {
 		_, tiered := written[topicconfig.RemoteStorageEnable]
 		return imported || tiered
 	}
+
 	return true
 }

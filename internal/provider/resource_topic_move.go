@@ -47,6 +47,7 @@ func moveTopic(ctx context.Context, req resource.MoveStateRequest, resp *resourc
 	if name == "" {
 		return
 	}
+
 	resp.Diagnostics.Append(resp.TargetState.SetAttribute(ctx, path.Root("name"), name)...)
 	if old[source.protection] == true {
 		resp.Diagnostics.Append(resp.TargetState.SetAttribute(ctx, path.Root("deletion_protection"), true)...)

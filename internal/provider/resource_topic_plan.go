@@ -256,6 +256,7 @@ func (p *topicPlanner) checkReassignment(ctx context.Context) []problem.Problem 
 	if factor <= 0 || c.snapshot.Topics[name].MostReplicas == factor || s.applies() {
 		return nil
 	}
+
 	moves, _ := s.client.Moves(ctx) // the principal may lack permission to list them
 	for _, move := range moves[name] {
 		if target := len(move.Target); int64(target) != factor {
@@ -267,5 +268,6 @@ func (p *topicPlanner) checkReassignment(ctx context.Context) []problem.Problem 
 				name, target, move.Partition, move.Target[0])}
 		}
 	}
+
 	return nil
 }

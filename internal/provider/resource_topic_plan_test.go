@@ -17,6 +17,7 @@ func TestTopicConfig_IgnoresEquivalentValues(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Converge(configured(`"min.cleanable.dirty.ratio" = "0.50", "retention.ms" = 604800000,
 		"segment.bytes" = 4294967296 / 4, "cleanup.policy" = "delete, compact"`))
 	w.Write(configured(`"min.cleanable.dirty.ratio" = ".5", "retention.ms" = " 604800000 ",
@@ -34,6 +35,7 @@ func TestTopicRead_ShowsDriftAndKeepsSpelling(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Converge(configured(`"min.cleanable.dirty.ratio" = "0.50", "retention.ms" = "1000", "flush.ms" = null`))
 	alter(t, fake, "t", map[string]string{
 		"min.cleanable.dirty.ratio": "0.5", "retention.ms": "2000", "max.message.bytes": "2097164",
@@ -53,19 +55,23 @@ func TestTopic_ValidatesNamesAndValuesOffline(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	settings := []string{
 		`"cleanup.policy" = "Compact"`, `"cleanup.policy" = "compact,"`, `"compression.type" = "none"`,
 		`"preallocate" = "yes"`, `"retention.ms" = "7d"`, `"retention.ms" = -2`, `"min.cleanable.dirty.ratio" = 50`,
 		`"segment.bytes" = 2147483648`,
 	}
+
 	names := []string{"", "..", "bad/name", "größe", strings.Repeat("x", 250)}
 	var bad strings.Builder
 	for i, setting := range settings {
 		bad.WriteString(topic(fmt.Sprintf("s%d", i), 1, "config = { "+setting+" }"))
 	}
+
 	for i, name := range names {
 		bad.WriteString(topicAt(fmt.Sprintf("n%d", i), name, 1, ""))
 	}
+
 	w.Write(bad.String())
 	got := w.MustRun(tftest.Failure, "validate", "-no-color")
 	if got.Count("Error: "+titleSetting) != len(settings) || got.Count("Error: "+titleName) != len(names) {
@@ -112,6 +118,7 @@ func TestTopicConfig_SensitiveValuesNeverDrift(t *testing.T) {
 		"vendor.secret": {Type: "PASSWORD", Sensitive: true}, "vendor.token": {Type: "PASSWORD", Sensitive: true},
 	})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Converge(configured(`"vendor.secret" = "s3", "retention.ms" = 1000`))
 	// The provider cannot detect these changes.
 	alter(t, fake, "t", map[string]string{"vendor.token": "somebody else's", "vendor.secret": "changed by hand"})
@@ -121,6 +128,7 @@ func TestTopicConfig_SensitiveValuesNeverDrift(t *testing.T) {
 	want := map[string]string{
 		"vendor.secret": "changed by hand", "vendor.token": "somebody else's", "retention.ms": "2000",
 	}
+
 	sets(t, fake, "t", want)
 	w.Converge(configured(`"vendor.secret" = "s4", "retention.ms" = 2000`))
 	want["vendor.secret"] = "s4"
@@ -176,6 +184,7 @@ func TestTopic_ChecksUnknownValuesDuringApply(t *testing.T) {
 	if fake.Has("partitions") && fake.Has("setting") && fake.Has("map") && fake.Has("name-3") {
 		t.Error("the topic was created before the check")
 	}
+
 	fake = kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w = tftest.WithProvider(t, plainKafka(fake))
 	w.Write(unknownUntilApply("word", `"ZSTD"`) + configured(`"compression.type" = terraform_data.word.output`))
@@ -191,6 +200,7 @@ func TestTopicConfig_RespellingWithAnotherChange(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	const other = `"cleanup.policy" = "compact,delete"`
 	w.Converge(configured(`"cleanup.policy" = "delete,compact", "retention.ms" = 5`))
 	w.Write(unknownUntilApply("five", "5") + configured(other+`, "retention.ms" = terraform_data.five.output`))
@@ -235,6 +245,7 @@ data "kafkastorage_reserved_storage" "t" {
 			t.Errorf("want %d errors:\n%s", len(says), got.Text)
 		}
 	}
+
 	zero := tftest.NewWorkspace(t, topic("t", 1, "replication_factor = 0")).
 		MustRun(tftest.Failure, "validate", "-no-color")
 	if zero.Count("Error:") != 1 {
@@ -261,9 +272,11 @@ func TestTopic_UnknownCapacity(t *testing.T) {
 	fake.CreateTopic(t, "t", 1, nil)
 	block := strings.Replace(eventStreams(fake, 5578424320, ""), "5578424320", "terraform_data.capacity.output", 1)
 	w := tftest.WithProvider(t, unknownUntilApply("capacity", "5578424320")+block)
+
 	w.Write(topic("t", 1, "") + "import {\n  to = kafkastorage_topic.t\n  id = \"t\"\n}\n")
 	w.Plan(tftest.Changes).Contains(t, "1 to import, 1 to add, 0 to change")
 	w.ExpectError(topic("__consumer_offsets", 1, ""), titleInternal)
+
 	w.Write(topic("new", 3, ""))
 	w.Plan(tftest.Changes).Contains(t, "+ reserved_bytes = 5020581888", "Warning: "+titleNotJudged)
 	w.Apply(tftest.Failure).Contains(t, "Error: "+titleLimit)
@@ -282,10 +295,12 @@ func TestTopicRead_UnknownServers(t *testing.T) {
 		t,
 		unknownUntilApply("cluster", known)+at("terraform_data.cluster.output")+topic("t", 3, ""),
 	)
+
 	w.Plan(tftest.Changes).Contains(t, "+ reserved_bytes = (known after apply)")
 	w.Apply(tftest.Success)
 	w.Plan(tftest.NoChanges)
 	unknown := at(`terraform_data.more.output == 1 ? terraform_data.cluster.output : ""`)
+
 	w.Write(unknownUntilApply("cluster", known) + unknownUntilApply("more", "1") + unknown + topic("t", 4, ""))
 	w.Plan(tftest.Changes).Contains(t, "~ partitions = 3 -> 4", "0 to destroy")
 	w.Apply(tftest.Success)
@@ -298,12 +313,14 @@ func TestTopic_UnusualNames(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	odd := ""
 	for i, name := range []string{
 		"billing.DataStaged", "123", "-x", "_schemas", "A", "a", "__mine", "stock.levels_v1", strings.Repeat("y", 249),
 	} {
 		odd += topicAt(fmt.Sprintf("t%d", i), name, 1, "")
 	}
+
 	w.Converge(odd + topicAt("one", "stock.levels", 1, ""))
 	w.Write(odd + topicAt("one", "stock_levels", 1, ""))
 	w.Apply(tftest.Success)
@@ -315,6 +332,7 @@ func TestTopicInternal_IsNeverCreatedOrDestroyed(t *testing.T) {
 	const name = "__consumer_offsets"
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	with := func(compression string) string {
 		return topicAt("t", name, 1, fmt.Sprintf("config = { \"compression.type\" = %q }", compression))
 	}
@@ -336,6 +354,7 @@ func TestTopicPlan_ReportsBrokerRejections(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	// One setting per line, because Terraform quotes the line with the error.
 	const settings = "config = {\n    \"retention.ms\" = 5\n    \"flush.ms\" = 7\n  }"
 	for _, c := range []struct {
@@ -357,9 +376,11 @@ func TestTopicPlan_ReportsBrokerRejections(t *testing.T) {
 		w.ExpectError(topic("t", c.partitions, settings), c.title, c.shown, c.message)
 		remove()
 	}
+
 	if fake.Overrides("t")["flush.ms"] != "" || fake.Partitions("t") != 1 {
 		t.Error("a plan has changed the topic")
 	}
+
 	fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Topic: "t", Code: "INVALID_PARTITIONS"})
 	w.Env["KAFKASTORAGE_PLAN_VALIDATION"] = "offline" // skips the failing request
 	w.Write(topic("t", 2, settings))
@@ -385,10 +406,12 @@ func TestTopicPlan_ReportsMissingPermissions(t *testing.T) {
 					rights = append(rights, kafkatest.RightsOn("*", operation)...)
 				}
 			}
+
 			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Rights: rights})
 			fake.CreateTopic(t, "t", 1, nil)
 			fake.CreateTopic(t, "gone", 1, nil)
 			w := tftest.WithProvider(t, plainKafka(fake))
+
 			w.Write(topic("t", 1, "") + topic("gone", 1, ""))
 			importTopic(w, "t")
 			w.MustRun(tftest.Success, "import", "-no-color", "-input=false", "kafkastorage_topic.gone", "gone")
@@ -399,6 +422,7 @@ func TestTopicPlan_ReportsMissingPermissions(t *testing.T) {
 				said.Omits(t, "Error", "authorized", "kafka-acls.sh", titleDeletesData) // both are empty
 				return
 			}
+
 			if missing == "Delete" {
 				w.Write(changed)
 				w.Plan(tftest.Changes).Contains(t, "Warning: Permission to delete the topic may be missing", grant)
@@ -414,12 +438,14 @@ func TestTopicAdvice_SuggestsSegmentMs(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), ""))
+
 	advised := configured(`"retention.ms" = 259200000`) // 3 days, with the default segment.ms of 7 days
 	w.Write(advised + topic("inherits", 1, ""))
 	got := w.Plan(tftest.Changes)
 	got.Contains(t, "Warning: "+titleOutlives, "Set segment.ms to at most 259200000 (3 d)")
 	got.Omits(t, `Topic "inherits"`, "similar warning")
 	w.Converge(advised)
+
 	w.Env["KAFKASTORAGE_ADVICE"] = "false"
 	w.Write(configured(`"retention.ms" = 259200001`))
 	w.Plan(tftest.Changes).Omits(t, "Warning")

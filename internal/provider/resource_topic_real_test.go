@@ -70,11 +70,13 @@ func TestRealTopic_PreventsAccidentalDeletion(t *testing.T) {
 	_, id := c.describe("t")
 	w.MustRun(tftest.Failure, "apply", "-no-color", "-input=false", "saved").Contains(t, titleAnother)
 	w.Apply(tftest.Success).Contains(t, titleAnother, "1 changed")
+
 	w.Write(topicAt("renamed", "t", 1, ""))
 	w.Apply(tftest.Failure).Contains(t, titleTwice)
 	if _, now := c.describe("t"); now != id {
 		t.Errorf("the topic %s is now %q", id, now)
 	}
+
 	c.create(kafkatest.RealTopic{Name: "u", Partitions: 1})
 	w.ExpectError(topic("t", 1, "")+topic("u", 1, ""), titleExists, "import {")
 }
@@ -90,6 +92,7 @@ func TestRealTopic_RejectsNewPartitionsDuringReassignment(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	away := 1 + placed[0].Replicas[0]%3
 	c.do(func(ctx context.Context) error { return c.client.BeginMove(ctx, "t", away) })
 	w.ExpectError(topic("t", 3, one), titleOthersMove)
@@ -97,6 +100,7 @@ func TestRealTopic_RejectsNewPartitionsDuringReassignment(t *testing.T) {
 		_, err := c.Admin(t).CreatePartitions(ctx, 1, "t")
 		return err
 	})
+
 	c.do(func(ctx context.Context) error { return c.client.CancelMove(ctx, "t") })
 	c.do(func(ctx context.Context) error {
 		replicas, err := c.client.Replicas(ctx, "t")
@@ -118,6 +122,7 @@ func TestRealTopic_BrokerRejectionsFailPlan(t *testing.T) {
 	w.ExpectError(configured(`"flush.messages" = 0`), titleRefused, "INVALID_CONFIG")
 	w.Converge(topicAt("t", "stock.levels", 1, ""))
 	w.ExpectError(topicAt("t", "stock.levels", 1, "")+topicAt("u", "stock_levels", 1, ""), titleCollide)
+
 	w.Write(topicAt("u", "stock_levels", 1, ""))
 	w.Plan(tftest.Changes).Contains(t, titleCollides, "existing topic: stock.levels")
 }
@@ -131,6 +136,7 @@ func TestRealTopic_ReassignmentUnderTraffic(t *testing.T) {
 		body := fmt.Sprintf("replication_factor = %d\n  config = { \"min.insync.replicas\" = 1 }", factor)
 		return topic("t", partitions, body)
 	}
+
 	w.Converge(with(1))
 	c.do(func(ctx context.Context) error { return c.Fill(ctx, "t", partitions, 1_000_000) })
 	traffic := c.StartTraffic(t, "t")
@@ -147,6 +153,7 @@ func TestRealTopic_ReassignmentUnderTraffic(t *testing.T) {
 			return err
 		})
 	}
+
 	if acknowledged, lost, err := traffic.Stop(); err != nil || len(lost) > 0 || acknowledged < 100 {
 		t.Errorf("%d acknowledged, lost %d, %v", acknowledged, len(lost), err)
 	}

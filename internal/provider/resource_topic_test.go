@@ -55,10 +55,12 @@ func TestTopic_ReservedBytesSameInPlanAndApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<50, ""))
+
 	var many strings.Builder
 	for i := range 15 {
 		many.WriteString(topic(fmt.Sprintf("t%d", i), i+1, gibibyte))
 	}
+
 	w.Write(many.String())
 	w.Plan(tftest.Changes, "-out=saved")
 	var planned struct {
@@ -67,14 +69,17 @@ func TestTopic_ReservedBytesSameInPlanAndApply(t *testing.T) {
 			Change  struct{ After map[string]any }
 		} `json:"resource_changes"`
 	}
+
 	w.Show(&planned, "saved")
 	w.MustRun(tftest.Success, "apply", "-no-color", "-input=false", "saved")
 	var applied tftest.State
 	w.Show(&applied)
+
 	inState := map[string]any{}
 	for _, one := range applied.Values.RootModule.Resources {
 		inState[one.Address] = one.Values["reserved_bytes"]
 	}
+
 	for _, one := range planned.ResourceChanges {
 		if want, ok := one.Change.After["reserved_bytes"].(json.Number); !ok || inState[one.Address] != want {
 			t.Errorf("%s: planned %v, in the state %v", one.Address, one.Change.After["reserved_bytes"],
@@ -88,10 +93,12 @@ func TestTopic_RejectsFewerPartitions(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Converge(topic("t", 3, ""))
 	before := w.StateOf(topicT)
 	w.ExpectError(topic("t", 2, ""), titleFewer, "terraform taint")
 	w.Plan(tftest.Failure, "-replace="+topicT).Contains(t, titleFewer)
+
 	w.Taint(topicT)
 	w.Converge(topic("t", 2, ""))
 	if after := w.StateOf(topicT); before["topic_id"] == after["topic_id"] || fake.Partitions("t") != 2 {
@@ -104,9 +111,11 @@ func TestTopic_ReplacementCountsOnce(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 5578424320, ""))
+
 	w.Converge(topic("t", 3, gibibyte))
 	w.Apply(tftest.Success, "-replace="+topicT).Contains(t, "1 added, 0 changed, 1 destroyed")
 	w.Taint(topicT)
+
 	// The provider must wait for the deletion even if the response is lost.
 	fake.Disturb(t, kafkatest.Disturbance{Request: "DeleteTopics", How: kafkatest.CutAfter, Times: 1})
 	w.Converge(topic("t", 3, gibibyte))
@@ -116,6 +125,7 @@ func TestTopic_DeletedOutsideTerraform(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	for _, more := range [][]string{nil, {"-refresh=false"}} {
 		w.Converge(topic("t", 2, ""))
 		if err := fake.Cluster.DeleteTopic("t"); err != nil {
@@ -145,20 +155,24 @@ func TestTopicProtection_BlocksEveryKindOfDeletion(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "deletion_protection = true"))
+
 	w.Converge(topic("t", 2, "") + topic("open", 1, "deletion_protection = false"))
 	w.Write(topic("t", 2, "deletion_protection = true"))
 	w.Apply(tftest.Success) // deletes the unprotected one
 	w.Destroy(tftest.Failure, "-refresh=false").Contains(t, titleProtected)
 	w.Apply(tftest.Failure, "-replace="+topicT).Contains(t, titleProtected)
+
 	for _, way := range []string{"", topicAt("t", "u", 2, ""), topicAt("t", "u", 2, "deletion_protection = false")} {
 		w.ExpectError(way, titleProtected)
 	}
+
 	w.Write(topic("t", 2, "deletion_protection = true"))
 	w.Taint(topicT)
 	w.Apply(tftest.Failure).Contains(t, titleProtected, "terraform untaint")
 	if !fake.Has("t") || fake.Has("open") {
 		t.Fatal("only topic t should exist")
 	}
+
 	w.MustRun(tftest.Success, "untaint", "-no-color", topicT)
 	w.Converge(topic("t", 2, "deletion_protection = false"))
 
@@ -205,6 +219,7 @@ func movable(t *testing.T) (*tftest.Workspace, *kafkatest.FakeMoves) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	moves := fake.Moves(t)
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Write(replicated(1, ""))
 	w.Apply(tftest.Success)
 	moves.Place("t", 0, 0)
@@ -228,6 +243,7 @@ func TestTopicReplicas_ChangeInPlace(t *testing.T) {
 			t.Errorf("%d: on %v and %v", factor, moves.Replicas("t", 0), moves.Replicas("t", 1))
 		}
 	}
+
 	if after := w.StateOf(topicT); before["topic_id"] != after["topic_id"] {
 		t.Errorf("before %v, after %v", before, after)
 	}
@@ -243,11 +259,13 @@ func TestTopicReplicas_ReassignmentIsNotDrift(t *testing.T) {
 	w.Plan(tftest.NoChanges)
 	moves.Begin("t", 1, 2)
 	w.Plan(tftest.NoChanges)
+
 	w.Write(replicated(3, ""))
 	w.Apply(tftest.Failure).Contains(t, titleOthersMove)
 	w.ExpectError(topic("t", 3, "replication_factor = 1"), titleOthersMove) // new partitions would get two replicas
 	moves.Place("t", 0, 0, 1)
 	moves.Place("t", 1, 1, 2)
+
 	w.Write(replicated(1, ""))
 	w.Plan(tftest.Changes).Contains(t, "~ replication_factor = 2 -> 1")
 }
@@ -257,10 +275,12 @@ func TestTopic_InDifferentClusterIsKeptUntilAdopted(t *testing.T) {
 	t.Parallel()
 	first, second := kafkatest.StartFake(t, kafkatest.FakeOptions{}), kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(first))
+
 	both := topic("t", 1, "") + topic("u", 1, `config = { "retention.ms" = "07" }`)
 	w.Converge(both)
 	second.CreateTopic(t, "t", 1, nil)
 	second.CreateTopic(t, "u", 1, map[string]string{"retention.ms": "7"})
+
 	w.Header = plainKafka(second)
 	for _, configuration := range []string{both, ""} {
 		w.Write(configuration)
@@ -272,6 +292,7 @@ func TestTopic_InDifferentClusterIsKeptUntilAdopted(t *testing.T) {
 			}
 		}
 	}
+
 	w.Write(topicAt("t", "new", 1, "") + topic("u", 1, ""))
 	w.Plan(tftest.Failure).Contains(t, "Error: "+titleAnother)
 	w.Write(both)
@@ -279,6 +300,7 @@ func TestTopic_InDifferentClusterIsKeptUntilAdopted(t *testing.T) {
 	if !second.Has("t") || !second.Has("u") {
 		t.Fatal("a topic of the second cluster is gone")
 	}
+
 	w.Apply(tftest.Success).Contains(t, "0 added, 1 changed, 0 destroyed") // the failed -replace adopted the other
 	w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	w.Destroy(tftest.Success)
@@ -292,6 +314,7 @@ func TestTopicPlan_RejectsStaleSavedPlan(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Converge(topic("t", 1, ""))
 	apply := func() tftest.Result { return w.MustRun(tftest.Failure, "apply", "-no-color", "-input=false", "saved") }
 	for name, way := range map[string]struct{ configuration, option, title string }{
@@ -304,15 +327,18 @@ func TestTopicPlan_RejectsStaleSavedPlan(t *testing.T) {
 		if err := fake.Cluster.DeleteTopic("t"); err != nil {
 			t.Fatal(err)
 		}
+
 		fake.CreateTopic(t, "t", 1, nil)
 		apply().Contains(t, way.title)
 		if fake.Partitions("t") != 1 {
 			t.Errorf("%s: the other topic has %d partitions", name, fake.Partitions("t"))
 		}
+
 		w.Write(topic("t", 1, ""))
 		w.Apply(tftest.Success).Contains(t, "Warning: "+titleAnother)
 		w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	}
+
 	w.Write(topic("t", 2, ""))
 	w.Plan(tftest.Changes, "-out=saved")
 	alter(t, fake, "t", map[string]string{"retention.bytes": "5"})
@@ -322,6 +348,7 @@ func TestTopicPlan_RejectsStaleSavedPlan(t *testing.T) {
 	if err := fake.Cluster.DeleteTopic("t"); err != nil {
 		t.Fatal(err)
 	}
+
 	apply().Contains(t, titleOutdated, `Topic "t" was deleted`)
 }
 
@@ -330,6 +357,7 @@ func TestTopicRead_KeepsTopicMissingFromOneBroker(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Converge(topic("t", 1, ""))
 	fake.Fail(t, kafkatest.Fault{ // both when listing all topics and when looking up this one
 		Request: "Metadata", Topic: "t", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2,
@@ -346,6 +374,7 @@ func TestTopicReplicas_ResumesAfterInterruption(t *testing.T) {
 	moves.Last(-1)
 	begun := make(chan struct{})
 	moves.OnMove(sync.OnceFunc(func() { close(begun) }))
+
 	w.Write(replicated(2, ""))
 	applied := w.Start("apply", "-no-color", "-input=false", "-auto-approve")
 	select {
@@ -353,13 +382,16 @@ func TestTopicReplicas_ResumesAfterInterruption(t *testing.T) {
 	case <-applied.Done:
 		t.Fatal(applied.Wait().Text)
 	}
+
 	if err := applied.Command.Process.Signal(os.Interrupt); err != nil {
 		t.Fatal(err)
 	}
+
 	applied.Wait().Contains(t, titleMoving)
 	w.ExpectState(topicT, map[string]string{"replication_factor": "1"})
 	w.Write(replicated(1, ""))
 	w.Plan(tftest.NoChanges).Contains(t, "Warning: "+titleMoving, "being reassigned to 2 replicas", "--cancel")
+
 	w.Write(replicated(2, `timeouts = { update = "1s" }`))
 	w.Apply(tftest.Failure).Contains(t, titleMoving)
 	moves.Last(1)
@@ -433,13 +465,16 @@ func TestTopicCreate_SavesStateWhenInterrupted(t *testing.T) {
 				}
 			}
 		}
+
 		if err := applied.Command.Process.Signal(signal); err != nil {
 			t.Fatal(err)
 		}
+
 		got := applied.Wait()
 		if got.Code == 0 {
 			t.Errorf("an interrupted apply succeeded:\n%s", got.Text)
 		}
+
 		got.Omits(t, titleRefused)
 		w.ExpectState(topicT, map[string]string{"name": `"t"`, "partitions": "3"})
 		w.Apply(tftest.Success)
@@ -454,9 +489,11 @@ func TestProvider_ExitsWithTerraform(t *testing.T) {
 	if err := applied.Command.Process.Kill(); err != nil {
 		t.Fatal(err)
 	}
+
 	applied.Wait()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
+
 	for len(providers) > 0 {
 		if providers[0].Signal(syscall.Signal(0)) != nil {
 			providers = providers[1:]
@@ -476,11 +513,13 @@ func creating(t *testing.T) (w *tftest.Workspace, applied *tftest.Process, provi
 	fake.Disturb(t, kafkatest.Disturbance{
 		Request: "CreateTopics", Writes: true, How: kafkatest.Delay, By: 2 * time.Second, Times: 1,
 	})
+
 	w = tftest.WithProvider(t, plainKafka(fake))
 	w.Write(topic("t", 3, ""))
 	applied = w.Start("apply", "-no-color", "-input=false", "-auto-approve")
 	ticker := time.NewTicker(20 * time.Millisecond)
 	defer ticker.Stop()
+
 	for !fake.Has("t") {
 		select {
 		case <-applied.Done:
@@ -488,6 +527,7 @@ func creating(t *testing.T) (w *tftest.Workspace, applied *tftest.Process, provi
 		case <-ticker.C:
 		}
 	}
+
 	children := w.StartProgram("pgrep", "-P", strconv.Itoa(applied.Command.Process.Pid)).Wait()
 	for _, id := range strings.Fields(children.Text) {
 		pid, err := strconv.Atoi(id)
@@ -500,6 +540,7 @@ func creating(t *testing.T) (w *tftest.Workspace, applied *tftest.Process, provi
 		}
 		providers = append(providers, provider)
 	}
+
 	if len(providers) == 0 {
 		t.Fatal("no provider runs")
 	}
@@ -535,6 +576,7 @@ func TestTopicCreate_DiscardedSettingDoesNotTaint(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	stop := fake.Lie("t")
 	w.Write(configured(`"retention.ms" = 3000`))
 	w.Apply(tftest.Success).Contains(t, "Warning: "+titleNotKept)
@@ -547,6 +589,7 @@ func TestTopicRead_AuthorizationErrorKeepsState(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Converge(configured(`"retention.ms" = 5`))
 	for _, request := range []string{"DescribeConfigs", "Metadata"} {
 		if request == "Metadata" { // without Describe, the topic is missing from the list of all topics
@@ -567,11 +610,13 @@ func TestTopicRead_IgnoresUnmanagedSettings(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	w.Converge(configured(`"retention.ms" = 1000, "remote.storage.enable" = null, "preallocate" = false`))
 	want := map[string]string{
 		"leader.replication.throttled.replicas": "0:1", "follower.replication.throttled.replicas": "0:2",
 		"remote.storage.enable": "true", "local.retention.ms": "500",
 	}
+
 	alter(t, fake, "t", want)
 	w.Plan(tftest.NoChanges)
 	w.Converge(configured(`"retention.ms" = 2000, "remote.storage.enable" = null, "preallocate" = false`))

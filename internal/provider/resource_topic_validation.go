@@ -142,6 +142,7 @@ func (v *brokerValidator) validateSettings(
 	if !v.isEnabled(c) {
 		return v.notValidated(nil)
 	}
+
 	err := v.session.client.ProbeChange(ctx, name, settings)
 	switch {
 	case err == nil:
@@ -149,6 +150,7 @@ func (v *brokerValidator) validateSettings(
 	case kafka.IsUnanswered(err):
 		return v.notValidated(err)
 	}
+
 	return []problem.Problem{v.session.reporter.rejection(err, "change", name, settings)}
 }
 
@@ -158,12 +160,14 @@ func (v *brokerValidator) notValidated(answer error) []problem.Problem {
 	if v.session.settings.PlanValidation == providerconfig.ValidateOffline || !v.session.reporter.isFirst(title) {
 		return nil
 	}
+
 	why := "The provider's principal has read-only access to topics."
 	if kafka.IsThrottled(answer) {
 		why = "The controller mutation quota (controller_mutation_rate) is exhausted."
 	} else if answer != nil {
 		why = sentence(answer)
 	}
+
 	detail := why + " The apply may still fail because of a broker policy or a missing permission.\n" +
 		"To skip broker validation, set plan_validation = \"offline\"."
 	return []problem.Problem{{Severity: problem.Advice, Title: title, Detail: detail}}

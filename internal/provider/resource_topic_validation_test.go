@@ -23,10 +23,12 @@ func TestValidation_NameCollisions(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
+
 	dot, underscore := topicAt("a", "shop.orders", 1, ""), topicAt("b", "shop_orders", 1, "")
 	w.ExpectError(dot+underscore, titleCollide, "shop.orders", "shop_orders")
 	w.Converge(dot)
 	w.ExpectError(dot+underscore, titleCollide)
+
 	remove := fake.Fail(t, kafkatest.Fault{
 		Request: "CreateTopics", Code: "INVALID_TOPIC_EXCEPTION",
 		Message: "it collides with existing topic: shop.orders",
@@ -45,6 +47,7 @@ func TestValidation_StopsWhenThrottled(t *testing.T) {
 		t,
 		providerBlock(fake.Bootstrap(), "")+topic("a", 1, "")+topic("b", 1, "")+topic("c", 1, ""),
 	)
+
 	w.Env["TF_CLI_ARGS_plan"] = "-parallelism=1"
 	remove := fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "THROTTLING_QUOTA_EXCEEDED"})
 	got := w.Plan(tftest.Changes)
@@ -52,6 +55,7 @@ func TestValidation_StopsWhenThrottled(t *testing.T) {
 	if asked > 2 || told != 1 { // one request reads the defaults
 		t.Errorf("%d requests and %d warnings:\n%s", asked, told, got.Text)
 	}
+
 	got.Contains(t, "controller_mutation_rate")
 }
 
@@ -66,10 +70,12 @@ func TestValidation_DetectsMissingCreatePermission(t *testing.T) {
 			if writes {
 				rights = append(rights, kafkatest.RightsOn("new", "Alter", "AlterConfigs", "Delete")...)
 			}
+
 			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Rights: rights})
 			if exists {
 				fake.CreateTopic(t, "foreign", 1, nil)
 			}
+
 			w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+topic("new", 1, ""))
 			if writes {
 				w.Plan(tftest.Failure).Contains(t, "--operation Create --topic 'new'")

@@ -29,6 +29,7 @@ func connected(t *testing.T, fake *kafkatest.Fake) (tfprotov6.ProviderServer, *t
 	if err != nil || len(configured.Diagnostics) > 0 {
 		t.Fatal(err, configured)
 	}
+
 	return server, schema
 }
 
@@ -47,6 +48,7 @@ func TestServer_GivesAdviceAtPlanOnly(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		short := asking{partitions: 1, replicas: 1, ms: 3_600_000, bytes: -1}
 		answer, err := server.PlanResourceChange(t.Context(),
 			planRequest(t, schema.ResourceSchemas[topicKind], nil, "t", short))
@@ -65,6 +67,7 @@ func TestServer_ReleasesContextsOfFinishedCalls(t *testing.T) {
 		brought = append(brought, weak.Make(value))
 		return context.WithValue(t.Context(), key{}, value)
 	}
+
 	config := encoded(t, schema.ResourceSchemas[topicKind], nil)
 	for range 20 {
 		request := &tfprotov6.ValidateResourceConfigRequest{TypeName: topicKind, Config: config}
@@ -72,6 +75,7 @@ func TestServer_ReleasesContextsOfFinishedCalls(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	lists, _ := server.(tfprotov6.ListResourceServer)
 	stream, err := lists.ListResource(begin(), &tfprotov6.ListResourceRequest{
 		TypeName: topicKind, Config: encoded(t, schema.ListResourceSchemas[topicKind], nil),
@@ -79,9 +83,11 @@ func TestServer_ReleasesContextsOfFinishedCalls(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for result := range stream.Results {
 		t.Errorf("listed %+v", result)
 	}
+
 	runtime.GC()
 	kept := 0
 	for _, value := range brought {
@@ -89,6 +95,7 @@ func TestServer_ReleasesContextsOfFinishedCalls(t *testing.T) {
 			kept++
 		}
 	}
+
 	if kept > 1 { // the cluster snapshot may retain one
 		t.Errorf("the contexts of %d of %d calls are kept", kept, len(brought))
 	}
@@ -105,6 +112,7 @@ func TestServer_StopInterruptsAnApply(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	topic := encoded(t, schema.ResourceSchemas[topicKind], map[string]tftypes.Value{
 		"name": tftypes.NewValue(tftypes.String, "t"),
 	})
@@ -115,6 +123,7 @@ func TestServer_StopInterruptsAnApply(t *testing.T) {
 		})
 		ended <- err
 	}()
+
 	ticker := time.NewTicker(10 * time.Millisecond)
 	defer ticker.Stop()
 	for fake.Requests()["CreateTopics"] < 3 { // one of them only checks permissions
@@ -124,6 +133,7 @@ func TestServer_StopInterruptsAnApply(t *testing.T) {
 		case <-ticker.C:
 		}
 	}
+
 	start := time.Now()
 	if _, err := server.StopProvider(t.Context(), &tfprotov6.StopProviderRequest{}); err != nil {
 		t.Fatal(err)

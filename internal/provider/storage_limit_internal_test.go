@@ -31,6 +31,7 @@ func TestMessages_StorageLimiter(t *testing.T) {
 			nil,
 			storagelimit.Error,
 		)...)
+
 	all = append(all, s.limiter.diskProblems(measurement.Disks{}, context.DeadlineExceeded, storagelimit.Error)...)
 	s.settings.Platform = reservation.ApsaraMQ
 	all = append(all, s.limiter.diskProblems(measurement.Disks{}, context.DeadlineExceeded, storagelimit.Error)...)

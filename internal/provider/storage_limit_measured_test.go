@@ -52,6 +52,7 @@ func startFleet(t *testing.T) (fake *kafkatest.Fake, sizes map[string]int64, imp
 	fake = kafkatest.StartFake(t, kafkatest.FakeOptions{Config: map[string]string{"default.replication.factor": "3"}})
 	random := rand.New(rand.NewPCG(22, 1))
 	sizes = map[string]int64{}
+
 	var blocks, all strings.Builder
 	for i, topic := range generateFleet(random) {
 		fake.CreateTopic(t, topic.Name, topic.Partitions, topic.Config)
@@ -66,6 +67,7 @@ func startFleet(t *testing.T) (fake *kafkatest.Fake, sizes map[string]int64, imp
 			topicAt(label, topic.Name, int(topic.Partitions), fmt.Sprintf("config = jsondecode(%q)", config)),
 		)
 	}
+
 	return fake, sizes, blocks.String() + all.String(), all.String()
 }
 
@@ -78,11 +80,13 @@ func TestMeasured_FleetWithTimeBasedRetention(t *testing.T) {
 	full := func(percent int64) {
 		fake.SetDisks(kafkatest.FakeDisks{TotalBytes: total, UsedBytes: total / 100 * percent, Topics: sizes})
 	}
+
 	full(60)
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
 	w.Write(imports)
 	w.Plan(tftest.Changes).Omits(t, "Warning", "Error")
 	w.Apply(tftest.Success)
+
 	w.Write(fleet)
 	fake.ForgetRequests()
 	w.Plan(tftest.NoChanges).Omits(t, "Warning", "Error")
@@ -119,11 +123,13 @@ func TestMeasured_Totals(t *testing.T) {
 	fake.SetDisks(kafkatest.FakeDisks{
 		TotalBytes: 1000 << 30, UsedBytes: 100 << 30, Topics: map[string]int64{"old": 60 << 30},
 	})
+
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
 	planned := func(rate int) string {
 		return dataBlock(fmt.Sprintf("enforce = true\n  planned_topics = { new = {\n    config = { "+
 			"\"retention.ms\" = 86400000 }\n    throughput_bytes_per_second = %d\n  } }", rate))
 	}
+
 	w.Write(planned(1<<20) + "output \"all\" {\n  value = data.kafkastorage_reserved_storage.all\n}\n")
 	values, _ := w.Outputs()["all"].(map[string]any)
 	want := map[string]string{
@@ -137,6 +143,7 @@ func TestMeasured_Totals(t *testing.T) {
 	if diff := cmp.Diff(want, tftest.PickJSON(values, slices.Collect(maps.Keys(want))...)); diff != "" {
 		t.Error(diff)
 	}
+
 	w.Write(planned(10 << 20))
 	w.Plan(tftest.Failure).Contains(t, "Error: "+titleLimit, "stored now", "broker 0 is 10 % full")
 }
@@ -149,6 +156,7 @@ func TestMeasured_ExplainsUnreadableDisks(t *testing.T) {
 	for _, operation := range []string{"Describe", "DescribeConfigs", "Create"} {
 		reader = append(reader, kafkatest.Right{Operation: operation, Topic: "*"})
 	}
+
 	denied.Rights = reader
 	for name, tt := range map[string]struct {
 		options kafkatest.FakeOptions
@@ -177,11 +185,13 @@ func TestMeasured_ExplainsUnreadableDisks(t *testing.T) {
 			if tt.down {
 				fake.HideDisks(0)
 			}
+
 			w := tftest.NewWorkspace(
 				t,
 				providerBlock(fake.Bootstrap(), "storage_quota {\n"+tt.quota+"\n}")+topic("a", 1, "")+topic("b", 1, "")+
 					dataBlock(""),
 			)
+
 			got := w.Plan(tt.code)
 			got.Contains(t, tt.says...)
 			if n := got.Count("kafka-acls.sh") + got.Count("Set capacity_bytes") + got.Count("these brokers"); n != 1 {
@@ -214,11 +224,13 @@ func TestMeasured_RejectsOnlyWithKnownRate(t *testing.T) {
 	w.Apply(tftest.Success)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
+
 	for name, step := range map[string]time.Duration{"steady": time.Hour, "young": time.Second} {
 		if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), name, 100, kafkatest.Every(step, 100)); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	disks.Topics = map[string]int64{"steady": 356_400_000, "young": 300_000_000}
 	fake.SetDisks(disks)
 	for _, ms := range []string{"2592000000", "-1"} {

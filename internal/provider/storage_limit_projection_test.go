@@ -20,6 +20,7 @@ func smallDisks(t *testing.T, stored map[string]int64) *kafkatest.Fake {
 		fake.CreateTopic(t, name, 1, nil)
 		disks.UsedBytes += bytes
 	}
+
 	fake.SetDisks(disks)
 	return fake
 }

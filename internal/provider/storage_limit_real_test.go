@@ -30,6 +30,7 @@ func TestRealStorageLimit_MatchesBrokerPolicy(t *testing.T) {
 	capacity := capacityFor(7 * servicePartition)
 	c.SetCapacity(t, capacity)
 	w := tftest.WithProvider(t, eventStreams(c, capacity, ""))
+
 	two := topic("a", 3, "") + topic("b", 3, "")
 	w.ExpectError(two+topic("c", 3, ""), titleLimit)
 	w.Apply(tftest.Failure)
@@ -38,11 +39,13 @@ func TestRealStorageLimit_MatchesBrokerPolicy(t *testing.T) {
 			t.Errorf("the refused plan has created %q", name)
 		}
 	}
+
 	w.Converge(two + topic("c", 1, ""))
 	policy := c.PolicyReserved(t)
 	for name, reserved := range policy.Topics {
 		w.ExpectState("kafkastorage_topic."+name, map[string]string{"reserved_bytes": reserved.Bytes.String()})
 	}
+
 	if policy.Total.Int64() != 7*servicePartition {
 		t.Errorf("the policy counts %d", policy.Total)
 	}
@@ -71,6 +74,7 @@ func TestRealStorageLimit_RechecksSavedPlan(t *testing.T) {
 	capacity := capacityFor(7 * servicePartition)
 	c.SetCapacity(t, capacity)
 	w := tftest.WithProvider(t, eventStreams(c, capacity, ""))
+
 	w.Write(topic("a", 2, "") + topic("b", 2, "depends_on = [kafkastorage_topic.a]"))
 	w.Plan(tftest.Changes, "-out=saved")
 	c.create(kafkatest.RealTopic{Name: "foreign", Partitions: 4})
@@ -80,6 +84,7 @@ func TestRealStorageLimit_RechecksSavedPlan(t *testing.T) {
 	if !c.has("a") || c.has("b") {
 		t.Error("topic a should exist, and topic b should not")
 	}
+
 	w.Header = providerBlock(c.Bootstrap(), `platform = "event_streams"`)
 	w.ExpectError(topic("a", 2, "")+topic("b", 2, ""), titlePolicy, "POLICY_VIOLATION")
 }
@@ -92,6 +97,7 @@ func TestRealStorageLimit_TeamUsesDefaultReplicationFactor(t *testing.T) {
 	})
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter,
 		"storage_quota {\n capacity_bytes = 107374182400\n topic_prefix = \"payments.\"\n}\n"))
+
 	w.Write(topicAt("t", "payments.first", 1, gibibyte))
 	w.Plan(tftest.Changes).Contains(t, "+ reserved_bytes = ")
 	w.Converge(topicAt("t", "payments.first", 1, gibibyte) + topicAt("u", "payments.second", 1, gibibyte))

@@ -25,6 +25,7 @@ func TestStorageLimit_RejectsSumOverLimit(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 2*5578424320-1, ""))
+
 	w.Write(topic("a", 3, gibibyte))
 	w.Plan(tftest.Changes).Omits(t, "Warning", "Error")
 	both := topic("a", 3, gibibyte) + topic("b", 3, gibibyte)
@@ -33,6 +34,7 @@ func TestStorageLimit_RejectsSumOverLimit(t *testing.T) {
 	if fake.Has("a") || fake.Has("b") {
 		t.Error("a refused plan has created a topic")
 	}
+
 	w.Header = eventStreams(fake, 2*5578424320, "") // equality is allowed
 	w.Converge(both)
 }
@@ -42,6 +44,7 @@ func TestStorageLimit_SuggestsLargestValuesThatFit(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "there", 2, map[string]string{"retention.bytes": "1073741824"})
 	w := tftest.WithProvider(t, eventStreams(fake, 10737418240, ""))
+
 	refused := w.ExpectError(topic("a", 9, gibibyte), titleLimit)
 	number := func(pattern string) int {
 		offered := regexp.MustCompile(pattern).FindStringSubmatch(refused.Flat())
@@ -51,6 +54,7 @@ func TestStorageLimit_SuggestsLargestValuesThatFit(t *testing.T) {
 		n, _ := strconv.Atoi(offered[1])
 		return n
 	}
+
 	partitions, retention := number(`partitions = (\d+), or`), number(`"retention.bytes" = "(\d+)"`)
 	keeps := func(bytes int) string {
 		return topic("a", 9, fmt.Sprintf(`config = { "retention.bytes" = %d }`, bytes))
@@ -58,6 +62,7 @@ func TestStorageLimit_SuggestsLargestValuesThatFit(t *testing.T) {
 	w.Write(topic("a", partitions, gibibyte))
 	w.Plan(tftest.Changes)
 	w.ExpectError(topic("a", partitions+1, gibibyte), titleLimit)
+
 	w.Write(keeps(retention))
 	w.Plan(tftest.Changes)
 	w.ExpectError(keeps(retention+1), titleLimit)
@@ -68,6 +73,7 @@ func TestStorageLimit_RejectsOnlyGrowth(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
+
 	a, b := topic("a", 3, gibibyte), topic("b", 3, gibibyte)
 	w.Converge(a + b)
 	w.Header = eventStreams(fake, 1<<30, "")
@@ -88,6 +94,7 @@ func TestStorageLimit_RejectsOnlyGrowth(t *testing.T) {
 			t.Errorf("%s: exit %d, want %d\n%s", step.law, got.Code, step.code, got.Text)
 		}
 	}
+
 	w.Write(a + b)
 	w.Destroy(tftest.Success)
 }
@@ -98,20 +105,24 @@ func TestStorageLimit_RejectsNewUnboundedTopic(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	head := withQuota(fake, "kafka", 3*10737418240, "")
 	w := tftest.WithProvider(t, head)
+
 	free := topic("a", 3, `config = { "retention.bytes" = -1 }`)
 	refused := w.ExpectError(free, titleUnbounded)
 	offered := regexp.MustCompile(`"retention.bytes" = "(\d+)"`).FindStringSubmatch(refused.Flat())
 	if offered == nil {
 		t.Fatalf("the error suggests no size limit:\n%s", refused.Text)
 	}
+
 	w.Write(topic("a", 3, fmt.Sprintf(`config = { "retention.bytes" = %s }`, offered[1])))
 	w.Plan(tftest.Changes)
 	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "off"
 	w.Write(free)
 	w.Apply(tftest.Success)
+
 	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
 	w.Converge(topic("a", 3, `config = { "retention.bytes" = -1, "retention.ms" = 604800001 }`))
 	w.ExpectError(topic("a", 4, `config = { "retention.bytes" = -1 }`), titleUnbounded)
+
 	w.Write(topic("a", 3, gibibyte))
 	w.Plan(tftest.Changes)
 }
@@ -141,6 +152,7 @@ func TestStorageLimit_EnvironmentOverridesEnforcement(t *testing.T) {
 		got.Contains(t, c.says...)
 		got.Omits(t, c.silent)
 	}
+
 	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+growing)
 	w.Plan(tftest.Changes).Contains(t, "+ reserved_bytes = 15061745664") // three replicas count on platform kafka
 	w.Env["KAFKASTORAGE_CAPACITY_BYTES"] = "1073741824"
@@ -152,6 +164,7 @@ func TestStorageLimit_RejectsGrowthIfTopicsAreHidden(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "foreign", 1, nil)
+
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Code: "TOPIC_AUTHORIZATION_FAILED"})
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
 	w.Write(topic("a", 1, gibibyte) + topic("b", 1, gibibyte))
@@ -160,6 +173,7 @@ func TestStorageLimit_RejectsGrowthIfTopicsAreHidden(t *testing.T) {
 	if long, all := refused.Count("the role Reader"), refused.Count("Error:"); long != 1 || all != 2 {
 		t.Errorf("%d of %d errors are long:\n%s", long, all, refused.Text)
 	}
+
 	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "warn"
 	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleUnreadable)
 }
@@ -171,12 +185,14 @@ func TestStorageLimit_TopicPrefix(t *testing.T) {
 	fake.CreateTopic(t, "others", 9, map[string]string{"retention.bytes": "1073741824"})
 	fake.CreateTopic(t, "app-old", 1, map[string]string{"retention.bytes": "1073741824"})
 	w := tftest.WithProvider(t, eventStreams(fake, 5578424320, `topic_prefix = "app-"`))
+
 	w.Write(topic("app-a", 2, gibibyte) + topic("b", 9, gibibyte))
 	passed := w.Plan(tftest.Changes)
 	passed.Contains(t, "Warning: "+titleNotCovered, `"b" is not counted`)
 	if n := passed.Count("Warning:"); n != 1 {
 		t.Errorf("%d warnings:\n%s", n, passed.Text)
 	}
+
 	w.ExpectError(topic("app-a", 3, gibibyte), titleLimit)
 	w.Write(dataBlock("planned_topics = { b = { partitions = 9 } }") +
 		"output \"all\" {\n  value = data.kafkastorage_reserved_storage.all\n}\n")
@@ -185,6 +201,7 @@ func TestStorageLimit_TopicPrefix(t *testing.T) {
 		got["final_bytes"] != "1673527296" {
 		t.Errorf("the data source counts %v", got)
 	}
+
 	w.Header = providerBlock(fake.Bootstrap(), "")
 	w.Env["KAFKASTORAGE_TOPIC_PREFIX"] = "app-"
 	w.Write(topic("app-a", 1, gibibyte))
@@ -197,10 +214,12 @@ func TestStorageLimit_WarnsThatRecreationMayFail(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 5578424320, ""))
+
 	w.Converge(topic("t", 3, gibibyte))
 	w.Header = eventStreams(fake, 5578424319, "")
 	w.Write(topic("t", 3, gibibyte))
 	w.Plan(tftest.Changes, "-replace="+topicT)
+
 	w.Taint(topicT)
 	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleMayNotComeBack)
 }
@@ -210,10 +229,12 @@ func TestStorageLimit_NoDoubleCountingDuringApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 11156848640, ""))
+
 	configuration := ""
 	for i := range 6 {
 		configuration += topic(fmt.Sprintf("t%d", i), 1, gibibyte)
 	}
+
 	w.Write(configuration)
 	w.Apply(tftest.Success, "-parallelism=2")
 	w.Plan(tftest.NoChanges)
@@ -225,6 +246,7 @@ func TestStorageLimit_IgnoresStaleState(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
+
 	w.Converge(topic("t", 3, gibibyte))
 	alter(t, fake, "t", map[string]string{"retention.bytes": "1048576"})
 	w.Header = eventStreams(fake, 1<<30, "")
@@ -239,10 +261,12 @@ func TestStorageLimit_DestroyOverLimit(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 5578424320, ""))
+
 	w.Converge(topic("a", 3, gibibyte))
 	w.Write(topic("a", 3, gibibyte) + topic("b", 3, gibibyte))
 	w.Plan(tftest.Failure, "-destroy").Contains(t, titleLimit)
 	w.Plan(tftest.Changes, "-destroy", "-refresh=false")
+
 	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "off"
 	w.Destroy(tftest.Success)
 }
@@ -252,16 +276,19 @@ func TestRequests_OneSnapshotPerProcess(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<50, ""))
+
 	var forty strings.Builder
 	for i := range 40 {
 		forty.WriteString(topic(fmt.Sprintf("t%02d", i), 1, ""))
 	}
+
 	plan := func(configuration string) map[string]int {
 		w.Converge(configuration)
 		fake.ForgetRequests()
 		w.Plan(tftest.NoChanges)
 		return fake.Requests()
 	}
+
 	many := plan(forty.String())
 	one := plan(topic("t00", 1, ""))
 	// Bootstrapping contacts three servers concurrently, and a varying number of those requests arrive.
@@ -271,6 +298,7 @@ func TestRequests_OneSnapshotPerProcess(t *testing.T) {
 		}
 		delete(requests, "Metadata")
 	}
+
 	if diff := cmp.Diff(one, many); diff != "" {
 		t.Errorf("requests (-one topic +forty topics):\n%s", diff)
 	}

@@ -27,16 +27,19 @@ func TestRealVisibility_HiddenTopicsBlockOnlyGrowth(t *testing.T) {
 	})
 	c.SetGrants(t, kafkatest.UserWriter, teamRights...)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+
 	one := topic("app-one", 1, "")
 	w.Converge(one)
 	grown := one + topic("app-two", 1, `config = { "retention.bytes" = 1000000 }`)
 	quota := func(prefix string) string {
 		return c.as(kafkatest.UserWriter, "storage_quota {\n capacity_bytes = 107374182400\n"+prefix+"\n}\n")
 	}
+
 	w.Header = quota("")
 	w.ExpectError(grown, titleUnreadable, "topic_prefix")
 	w.Write(topic("app-one", 1, `config = { "max.message.bytes" = 70000 }`))
 	w.Plan(tftest.Changes)
+
 	w.Write("")
 	w.Plan(tftest.Changes)
 
@@ -60,9 +63,11 @@ func TestRealVisibility_DeletionReportsAmount(t *testing.T) {
 	c := freshSecure(t)
 	c.SetGrants(t, kafkatest.UserWriter, teamRights...)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+
 	one, empty := topic("app-one", 1, ""), topic("app-empty", 1, "")
 	w.Converge(one + empty)
 	c.do(func(ctx context.Context) error { return c.client.Produce(ctx, "app-one", "a record") })
+
 	w.Write(empty)
 	w.Plan(tftest.Changes).Contains(t, `"app-one" stores 1 record`) // sizes are not readable yet
 	c.SetGrants(
@@ -71,6 +76,7 @@ func TestRealVisibility_DeletionReportsAmount(t *testing.T) {
 		teamRights[0],
 		kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}},
 	)
+
 	w.Plan(tftest.Changes).Contains(t, `"app-one" stores 7`) // about 70 bytes
 	w.Write(one)
 	w.Plan(tftest.Changes).Omits(t, "Warning")
@@ -81,6 +87,7 @@ func TestRealVisibility_IncompletePermissionsFailPlan(t *testing.T) {
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "other", Partitions: 1}) // keeps the credentials from being read-only
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+
 	w.Write(topic("app-new", 1, ""))
 	for missing, rights := range map[string][]string{
 		"--operation Create --topic 'app-new'":          {"Describe", "DescribeConfigs"},
@@ -96,6 +103,7 @@ func TestRealVisibility_IncompletePermissionsFailPlan(t *testing.T) {
 		}
 		w.Plan(code).Contains(t, missing)
 	}
+
 	// If no topic is visible, the permissions on the new topic show that the credentials are not read-only.
 	c.SetGrants(t, kafkatest.UserWriter, teamRights[1],
 		kafkatest.Grant{Operations: []string{"Alter", "AlterConfigs", "Delete"}, TopicPrefix: "app-"})

@@ -20,6 +20,7 @@ func (r *settingsReader) enforcement(settings *Settings) {
 	if text := r.text(argument); r.source[argument] == FromConfiguration {
 		settings.configured, settings.EnforcementSource = storagelimit.Enforcement(text), FromConfiguration
 	}
+
 	settings.Quota.Enforcement = settings.configured
 	if text := strings.TrimSpace(r.fromVariable(argument)); text != "" {
 		settings.Quota.Enforcement = storagelimit.Enforcement(r.choice(argument, text))
@@ -35,16 +36,19 @@ func (r *settingsReader) accounting(settings *Settings) {
 	if text == "" && settings.TopicPrefix == "" && !limits.HasCapacity() && !r.hasBlock("storage_quota") {
 		return
 	}
+
 	byDefault := storagelimit.Reserved
 	if platform == reservation.ApsaraMQ || platform.Measures() && !limits.HasCapacity() && settings.TopicPrefix == "" {
 		byDefault = storagelimit.Measured
 	}
+
 	if from := r.source[argument]; from != FromConfiguration && text != "" && text != string(byDefault) &&
 		r.hasBlock("storage_quota") {
 		r.diags.AddWarning("Environment variable changes the storage accounting",
 			fmt.Sprintf("%s=%s changes how the storage_quota block counts storage. Unset the variable, or set "+
 				"accounting in storage_quota.", from, text))
 	}
+
 	switch accounting := storagelimit.Accounting(r.choice(argument, cmp.Or(text, string(byDefault)))); {
 	case accounting == storagelimit.Measured && platform == reservation.MSKExpress:
 		r.invalid(argument, text,

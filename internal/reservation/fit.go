@@ -20,10 +20,12 @@ func FitRetention(
 	if err != nil || policy.Compact && !policy.Delete {
 		return "", 0, false
 	}
+
 	retention, err := topic.Settings.Integer(topicconfig.RetentionBytes)
 	if err != nil {
 		return "", 0, false
 	}
+
 	limit, err := limitOf(platform, policy, topic.Settings, retention)
 	if limit.tiered { // lowering only the local retention loses no data
 		local := topicconfig.Settings{topicconfig.LocalRetentionBytes: "0"}.Over(topic.Settings)
@@ -32,6 +34,7 @@ func FitRetention(
 			limit = own
 		}
 	}
+
 	if err != nil || limit.key == "" || limit.fixed {
 		return limit.key, 0, false
 	}

@@ -87,5 +87,6 @@ func (p Platform) Defaults() topicconfig.Settings {
 		return topicconfig.Settings{topicconfig.RetentionMs: "259200000"}.Over(defaults)
 	case Kafka, MSK, MSKExpress:
 	}
+
 	return defaults
 }

@@ -76,6 +76,7 @@ func Of(platform Platform, topic Topic) (Reservation, error) {
 	if topic.Partitions < 1 {
 		return Reservation{}, fmt.Errorf("partitions must be at least 1, got %d", topic.Partitions)
 	}
+
 	copies := int64(1)
 	if platform.CountsReplicas() {
 		copies = topic.ReplicationFactor
@@ -83,10 +84,12 @@ func Of(platform Platform, topic Topic) (Reservation, error) {
 	if copies < 1 {
 		return Reservation{}, fmt.Errorf("replication_factor must be at least 1, got %d", copies)
 	}
+
 	policy, err := topic.Settings.Policy()
 	if err != nil {
 		return Reservation{}, fmt.Errorf("reading the settings: %w", err)
 	}
+
 	r := Reservation{Policy: policy, Partitions: topic.Partitions, Copies: copies}
 	if policy.Compact && !policy.Delete {
 		r.RetentionBytes = compactPartitionBytes
@@ -95,22 +98,27 @@ func Of(platform Platform, topic Topic) (Reservation, error) {
 		r.ReservedBytes, r.Unbounded = total.Int64(), !total.IsInt64()
 		return r, nil
 	}
+
 	retention, segment, index, err := sizes(topic.Settings)
 	if err != nil {
 		return Reservation{}, fmt.Errorf("reading the settings: %w", err)
 	}
+
 	limit, err := limitOf(platform, policy, topic.Settings, retention)
 	if err != nil {
 		return Reservation{}, fmt.Errorf("reading the settings: %w", err)
 	}
+
 	r.Tiered, r.Limit = limit.tiered, limit.key
 	if limit.tiered {
 		r.Remote = remote(policy, topic.Partitions, retention, segment)
 	}
+
 	r.limit = max(limit.bytes, -1)
 	if sized, fits := r.perPartition(limit.bytes, segment, index); fits && limit.key != "" && limit.bytes >= 0 {
 		return sized, nil
 	}
+
 	r.Unbounded = true
 	return r, nil
 }
@@ -128,6 +136,7 @@ func (r Reservation) perPartition(retention, segment, index int64) (Reservation,
 	sum := new(big.Int).Add(big.NewInt(retention), big.NewInt(segment))
 	sum.Add(sum, indexes)
 	total := r.charge(sum)
+
 	r.Segments = segments
 	r.RetentionBytes = retention
 	r.SegmentBytes = segment
@@ -154,6 +163,7 @@ func sizes(settings topicconfig.Settings) (retention, segment, index int64, err 
 	if index, err = atLeast(settings, topicconfig.SegmentIndexBytes, 0); err != nil {
 		return 0, 0, 0, err
 	}
+
 	return retention, segment, index, nil
 }
 

@@ -121,6 +121,7 @@ func TestOf_Unbounded(t *testing.T) {
 			t.Errorf("%s reads %q", name, got)
 		}
 	}
+
 	compact, err := reservation.Of(reservation.Kafka, topic(1, 1, -1, gib, mib, "compact"))
 	if err != nil || compact.Unbounded || compact.ReservedBytes != gib {
 		t.Errorf("a compacted topic must reserve 1 GiB: %+v, %v", compact, err)
@@ -138,6 +139,7 @@ func TestOf_OverflowIsUnbounded(t *testing.T) {
 			t.Errorf("%+v, %v; want %q", got, err, want)
 		}
 	}
+
 	compacted, err := reservation.Of(reservation.Kafka, topic(math.MaxInt32, 3, -1, 1, math.MaxInt32, "compact"))
 	if err != nil || compacted.Unbounded {
 		t.Errorf("2^31-1 compacted partitions still fit: %+v, %v", compacted, err)
@@ -158,6 +160,7 @@ func TestOf_RejectsInvalidInput(t *testing.T) {
 			t.Errorf("got %v, want an error with %q", err, want)
 		}
 	}
+
 	if _, err := reservation.Of(reservation.EventStreams, topic(1, 0, gib, gib, mib, "delete")); err != nil {
 		t.Errorf("Event Streams must ignore the replication factor: %v", err)
 	}
@@ -203,6 +206,7 @@ func TestOf_ComponentsAddUpAndAreMonotonic(t *testing.T) {
 		if r.Unbounded {
 			return
 		}
+
 		if r.RetentionBytes+r.SegmentBytes+r.IndexBytes != r.PerPartitionBytes ||
 			r.PerPartitionBytes*r.Partitions*r.Copies != r.ReservedBytes {
 			t.Fatalf("parts do not add up: %+v", r)
@@ -210,6 +214,7 @@ func TestOf_ComponentsAddUpAndAreMonotonic(t *testing.T) {
 		if min(r.RetentionBytes, r.SegmentBytes, r.IndexBytes, r.PerPartitionBytes, r.ReservedBytes, r.Segments) < 0 {
 			t.Fatalf("a negative part: %+v", r)
 		}
+
 		more := in
 		more.Partitions++
 		retention, _ := in.Settings.Integer(topicconfig.RetentionBytes)
@@ -217,12 +222,14 @@ func TestOf_ComponentsAddUpAndAreMonotonic(t *testing.T) {
 		longer.Settings = topicconfig.Settings{
 			topicconfig.RetentionBytes: strconv.FormatInt(retention+rapid.Int64Range(1, gib).Draw(t, "more"), 10),
 		}.Over(in.Settings)
+
 		for _, grown := range []reservation.Topic{more, longer} {
 			g, err := reservation.Of(platform, grown)
 			if err == nil && !g.Unbounded && g.ReservedBytes < r.ReservedBytes {
 				t.Fatalf("%+v reserves less than %+v", g, r)
 			}
 		}
+
 		spelled := in
 		spelled.Settings = topicconfig.Settings{}
 		for key, value := range in.Settings {
@@ -230,6 +237,7 @@ func TestOf_ComponentsAddUpAndAreMonotonic(t *testing.T) {
 				spelled.Settings[key] = normal
 			}
 		}
+
 		if s, err := reservation.Of(platform, spelled); err != nil || s.ReservedBytes != r.ReservedBytes {
 			t.Fatalf("the spelling changed the number: %d, %v; want %d", s.ReservedBytes, err, r.ReservedBytes)
 		}
@@ -246,6 +254,7 @@ func TestFitRetention_FindsLargestValue(t *testing.T) {
 			r, err := reservation.Of(platform, in)
 			return err == nil && !r.Unbounded && big.NewInt(r.ReservedBytes).Cmp(budget) <= 0
 		}
+
 		_, retention, ok := reservation.FitRetention(platform, in, withinBudget(platform, in, budget))
 		with := func(bytes int64) reservation.Topic {
 			changed := in
@@ -253,6 +262,7 @@ func TestFitRetention_FindsLargestValue(t *testing.T) {
 			changed.Settings = retention.Over(in.Settings)
 			return changed
 		}
+
 		policy, _ := in.Settings.Policy()
 		switch {
 		case !policy.Delete && ok:
@@ -272,6 +282,7 @@ func TestParsePlatform(t *testing.T) {
 			t.Errorf("%s: %v, %v", platform, got, err)
 		}
 	}
+
 	if _, err := reservation.ParsePlatform("eventstreams"); err == nil ||
 		!strings.Contains(err.Error(), "\"event_streams\"") {
 		t.Errorf("the error must list the valid platforms: %v", err)

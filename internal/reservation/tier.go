@@ -30,15 +30,18 @@ func limitOf(
 	if !policy.Delete {
 		total.key = ""
 	}
+
 	enabled, err := isTrue(settings, topicconfig.RemoteStorageEnable)
 	if err != nil || !enabled || policy.Compact || !platform.Tiers() {
 		return total, err
 	}
+
 	total.tiered = true
 	stopped, err := isTrue(settings, topicconfig.RemoteLogCopyDisable)
 	if err != nil {
 		return sizeLimit{}, err
 	}
+
 	local := int64(followTotal)
 	if _, set := settings[topicconfig.LocalRetentionBytes]; set {
 		if local, err = settings.Integer(topicconfig.LocalRetentionBytes); err != nil {
@@ -49,6 +52,7 @@ func limitOf(
 		total.fixed = local != followTotal
 		return total, nil
 	}
+
 	return sizeLimit{tiered: true, key: topicconfig.LocalRetentionBytes, bytes: local}, nil
 }
 

@@ -69,12 +69,14 @@ func TestOf_TieredTopicReservesLocalTier(t *testing.T) {
 			t.Errorf("%s: %+v, %v; want %d, remote %d", name, got, err, c.want, c.remote)
 		}
 	}
+
 	for _, platform := range []reservation.Platform{reservation.EventStreams, reservation.MSKExpress} {
 		got, err := reservation.Of(platform, tier(big, "4294967296"))
 		if err != nil || got.Tiered || got.PerPartitionBytes != total || platform.Tiers() {
 			t.Errorf("%s must ignore tiered storage: %+v, %v", platform, got, err)
 		}
 	}
+
 	if got, err := reservation.Of(reservation.MSK, tier(twelve, "4294967296")); err != nil ||
 		got.ReservedBytes != 131365601280 || !reservation.MSK.Tiers() {
 		t.Errorf("msk: %+v, %v", got, err)
@@ -128,6 +130,7 @@ func TestOf_InvalidOrHugeTieredSettings(t *testing.T) {
 	if err != nil || huge.Remote != reservation.Unbounded || huge.Unbounded {
 		t.Errorf("four partitions of 2^62 bytes: %+v, %v", huge, err)
 	}
+
 	base := tier(topic(1, 1, gib, gib, mib, "delete"), "1")
 	for key, value := range map[string]string{
 		"remote.storage.enable": "yes", "remote.log.copy.disable": "1", "local.retention.bytes": "much",
@@ -149,11 +152,13 @@ func TestOf_LocalRetentionNeverReservesMore(t *testing.T) {
 		if err != nil || untiered.Unbounded {
 			t.Skip("too large")
 		}
+
 		same, err := reservation.Of(platform, tier(in, "-2"))
 		if err != nil || same.ReservedBytes != untiered.ReservedBytes ||
 			same.PerPartitionBytes != untiered.PerPartitionBytes || same.Tiered != platform.Tiers() {
 			t.Fatalf("%+v, %v; untiered %+v", same, err, untiered)
 		}
+
 		total, _ := in.Settings.Integer(topicconfig.RetentionBytes)
 		local := rapid.Int64Range(0, total).Draw(t, "local")
 		less, err := reservation.Of(platform, tier(in, strconv.FormatInt(local, 10)))

@@ -35,6 +35,7 @@ func (e engine) deleteByDisk(l *life) {
 	if l.at[Closed] == Never {
 		return
 	}
+
 	due, why := e.due(l, e.Rules.RetentionMs, Limit{})
 	switch {
 	case e.ApsaraMQ.DiskUsedPercent >= oldestPercent:
@@ -45,5 +46,6 @@ func (e engine) deleteByDisk(l *life) {
 		run := dailyRunMs - e.ApsaraMQ.UTCOffsetMs
 		due = plus(due, ((run-due)%dayMs+dayMs)%dayMs)
 	}
+
 	l.at[DeletedLocally], l.why[DeletedLocally] = due, why
 }

@@ -43,6 +43,7 @@ func (b *broker) check(now int64, tiered bool) {
 		if tiered {
 			age, size = b.Rules.LocalMs, b.Rules.LocalBytes
 		}
+
 		switch {
 		case s.leftBroker:
 			continue
@@ -53,6 +54,7 @@ func (b *broker) check(now int64, tiered bool) {
 		case active:
 			b.segments = append(b.segments, &logSegment{})
 		}
+
 		if tiered && !s.copied {
 			return
 		}
@@ -73,6 +75,7 @@ func (b *broker) firstDeleted(until int64) int64 {
 				s.leftRemote = s.copied
 			}
 		}
+
 		if tiered && (now-b.TieredFrom)%b.TaskMs == b.copies {
 			for _, s := range b.segments[:len(b.segments)-1] {
 				s.copied = s.copied || !s.leftBroker
@@ -81,6 +84,7 @@ func (b *broker) firstDeleted(until int64) int64 {
 		if now%b.CheckMs == b.checks {
 			b.check(now, tiered)
 		}
+
 		if first := b.segments[0]; first.leftRemote || first.leftBroker && !first.copied {
 			return now
 		}
@@ -88,6 +92,7 @@ func (b *broker) firstDeleted(until int64) int64 {
 			b.append(now, b.BytesPerSecond/1000)
 		}
 	}
+
 	return retention.Never
 }
 
@@ -100,6 +105,7 @@ func (b *broker) append(now, bytes int64) {
 	if active.bytes == 0 {
 		active.first = now
 	}
+
 	active.bytes, active.newest = active.bytes+bytes, now
 }
 
@@ -113,12 +119,14 @@ func TestForecast_MatchesSimulatedBroker(t *testing.T) {
 			}
 			return retention.AtMost(rapid.Int64Range(1, most).Draw(t, name))
 		}
+
 		local := func(name string, total retention.Limit) retention.Limit {
 			if n, bounded := total.Bounded(); bounded {
 				return retention.AtMost(rapid.Int64Range(1, n).Draw(t, name))
 			}
 			return limit(name, 300)
 		}
+
 		rules := retention.Rules{
 			RetentionMs:       limit("retention.ms", 600),
 			RetentionBytes:    limit("retention.bytes", 900),
@@ -127,6 +135,7 @@ func TestForecast_MatchesSimulatedBroker(t *testing.T) {
 			SegmentMs:         rapid.Int64Range(1, 400).Draw(t, "segment.ms"),
 			LeastIndexedBytes: 1 << 20,
 		}
+
 		rules.LocalMs = local("local.retention.ms", rules.RetentionMs)
 		rules.LocalBytes = local("local.retention.bytes", rules.RetentionBytes)
 		versions := []topicconfig.Version{{}, {Major: 3, Minor: 6}, {Major: 4, Minor: 1}}
@@ -137,9 +146,11 @@ func TestForecast_MatchesSimulatedBroker(t *testing.T) {
 			CheckMs:    rapid.Int64Range(1, 90).Draw(t, "check"),
 			TaskMs:     rapid.Int64Range(1, 60).Draw(t, "task"),
 		}}
+
 		b.checks = rapid.Int64Range(0, b.CheckMs-1).Draw(t, "first check")
 		b.copies = rapid.Int64Range(0, b.TaskMs-1).Draw(t, "first copy")
 		b.expiries = rapid.Int64Range(0, b.TaskMs-1).Draw(t, "first expiry")
+
 		// The forecast assumes a continuous rate, but the simulation writes once per millisecond.
 		const slack = 2
 		got, earliest, latest := b.firstDeleted(5000), int64(retention.Never), int64(0)
@@ -149,6 +160,7 @@ func TestForecast_MatchesSimulatedBroker(t *testing.T) {
 			window := retention.Forecast(shifted).FirstMessage
 			earliest, latest = min(earliest, window.Earliest), max(latest, window.Latest)
 		}
+
 		if got < earliest-slack || latest != retention.Never && got > latest+slack {
 			t.Fatalf("deleted at %d, forecast for %d to %d: %+v", got, earliest, latest, b)
 		}

@@ -40,9 +40,11 @@ func newEngine(s Scenario, late bool) engine {
 	if s.TaskMs == 0 {
 		s.TaskMs = 30000
 	}
+
 	if s.BytesPerSecond == 0 && !late {
 		s.BytesPerSecond = Never // the earliest case is a partition that fills segments instantly
 	}
+
 	e := engine{Scenario: s, late: late}
 	size, time := s.Rules.SegmentBytes, s.Rules.SegmentMs
 	switch {
@@ -52,10 +54,12 @@ func newEngine(s Scenario, late bool) engine {
 		size = min(size, s.Rules.LeastIndexedBytes)
 		time -= min(time, s.Rules.SegmentJitterMs)
 	}
+
 	e.length, e.closedBy = e.timeToWrite(size), BySize
 	if time < e.length {
 		e.length, e.closedBy = time, ByTime
 	}
+
 	e.length = max(1, e.length)
 	return e
 }
@@ -81,6 +85,7 @@ func (e engine) follow(number int64) life {
 		e.deleteByDisk(&l)
 		return l
 	}
+
 	untiered := l
 	e.deleteByCheck(&untiered)
 	if e.Rules.Tiered && untiered.at[DeletedLocally] >= e.TieredFrom {
@@ -112,6 +117,7 @@ func (e engine) due(l *life, age, size Limit) (int64, Reason) {
 			behind = at
 		}
 	}
+
 	if behind < old {
 		return behind, BySize
 	}

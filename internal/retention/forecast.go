@@ -103,19 +103,23 @@ func Forecast(s Scenario) Timeline {
 		count = (late.Stop-late.Start-1)/late.length + 1
 		measured = append(measured, count-2, count-1)
 	}
+
 	if s.BytesPerSecond == 0 {
 		count = 1 // without a rate, the start of the next segment is unknown
 	}
+
 	t := Timeline{FirstMessage: Window{early.follow(0).gone(), late.follow(0).gone()}}
 	for n := range min(count, mostSegments) {
 		t.Segments = append(t.Segments, between(early.follow(n), late.follow(n)))
 	}
+
 	t.MaxAge, t.PeakLocal, t.PeakRemote = AtMost(0), AtMost(0), AtMost(0)
 	for _, n := range measured {
 		if n >= 0 && n < count {
 			late.measure(late.follow(n), &t)
 		}
 	}
+
 	if s.BytesPerSecond == 0 {
 		t.PeakLocal, t.PeakRemote = Limit{}, Limit{}
 	}
@@ -129,6 +133,7 @@ func (e engine) measure(l life, t *Timeline) {
 	if e.runsDaily() && gone != Never { // another segment may just miss the daily cleanup
 		t.MaxAge = t.MaxAge.raise(gone, plus(e.length+dayMs, e.Rules.RetentionMs.n))
 	}
+
 	// A tier is fullest just before its oldest segment is deleted.
 	until := min(e.purged(l), e.Stop)
 	t.PeakLocal = t.PeakLocal.raise(until, e.written(until-l.at[Opened]))
@@ -173,6 +178,7 @@ func (t Timeline) Events() []Event {
 			}
 		}
 	}
+
 	slices.SortStableFunc(events, func(a, b Event) int { return cmp.Compare(a.Latest, b.Latest) })
 	return events
 }

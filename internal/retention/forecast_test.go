@@ -27,6 +27,7 @@ func rules(t *testing.T, pairs ...string) retention.Rules {
 	for i := 0; i < len(pairs); i += 2 {
 		settings[pairs[i]] = pairs[i+1]
 	}
+
 	r, err := retention.ReadRules(settings)
 	if err != nil {
 		t.Fatal(err)
@@ -74,6 +75,7 @@ func TestForecast_IdleTieredSegment(t *testing.T) {
 	if got := retention.Forecast(s).FirstMessage; got != want {
 		t.Errorf("deleted at %+v, want %+v", got, want)
 	}
+
 	s.Version = topicconfig.Version{Major: 3, Minor: 6}
 	if got := retention.Forecast(s); got.FirstMessage.Latest != retention.Never || got.MaxAge != (retention.Limit{}) {
 		t.Errorf("on 3.6 deleted at %+v, want never", got.FirstMessage)
@@ -166,6 +168,7 @@ func TestForecast_ApsaraMQ(t *testing.T) {
 			t.Errorf("%+v: deleted at %+v", tt, got)
 		}
 	}
+
 	china := apsara(t, 8*kib, 0, 0)
 	china.ApsaraMQ.UTCOffsetMs = 8 * hour
 	got := retention.Forecast(china)
@@ -192,6 +195,7 @@ func TestSummary(t *testing.T) {
 	live := walkThrough(t)
 	idle := live
 	idle.Stop, idle.Version = hour, topicconfig.Version{Major: 3, Minor: 6}
+
 	for _, tt := range []struct {
 		scenario retention.Scenario
 		want     string
@@ -291,6 +295,7 @@ earliest     latest       segment  event    reason     tier
 	if diff := cmp.Diff(strings.TrimPrefix(table, "\n"), retention.Table(s, timeline)); diff != "" {
 		t.Error(diff)
 	}
+
 	const mermaid = `gantt
     title Segments of one partition
     dateFormat x

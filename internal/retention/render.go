@@ -30,11 +30,13 @@ func Table(s Scenario, t Timeline) string {
 	}
 	var text strings.Builder
 	w := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+
 	fmt.Fprintln(w, "earliest\tlatest\tsegment\tevent\treason\ttier")
 	for _, e := range t.Events() {
 		fmt.Fprintf(w, "%s\t%s\t%d\t%s\t%s\t%s\n",
 			clock(e.Earliest), clock(e.Latest), e.Segment, e.Step.Kind(), e.Reason, e.Step.Tier())
 	}
+
 	_ = w.Flush() // writing to a strings.Builder cannot fail
 	return text.String()
 }
@@ -45,6 +47,7 @@ func Mermaid(s Scenario, t Timeline) string {
 	for _, event := range t.Events() {
 		end = max(end, event.Latest)
 	}
+
 	var text strings.Builder
 	text.WriteString("gantt\n    title Segments of one partition\n    dateFormat x\n    axisFormat %m-%d %H:%M\n")
 	for _, segment := range t.Segments {
@@ -60,5 +63,6 @@ func Mermaid(s Scenario, t Timeline) string {
 			bar("remote : done, ", Copied, DeletedRemotely)
 		}
 	}
+
 	return text.String()
 }

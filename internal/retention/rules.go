@@ -51,6 +51,7 @@ func ReadRules(settings topicconfig.Settings) (Rules, error) {
 	if policy.Compact && !policy.Delete {
 		return Rules{}, ErrCompacted
 	}
+
 	rules := Rules{
 		RetentionMs:       r.limit(topicconfig.RetentionMs),
 		RetentionBytes:    r.limit(topicconfig.RetentionBytes),
@@ -65,14 +66,17 @@ func ReadRules(settings topicconfig.Settings) (Rules, error) {
 		// policy.
 		rules.RetentionMs, rules.RetentionBytes = Limit{}, Limit{}
 	}
+
 	if policy.Compact { // LogConfig.maxSegmentMs
 		rules.SegmentMs = min(rules.SegmentMs, r.integer("max.compaction.lag.ms"))
 	}
+
 	rules.LocalMs = r.limitOr(topicconfig.LocalRetentionMs, -2, rules.RetentionMs)
 	rules.LocalBytes = r.limitOr(topicconfig.LocalRetentionBytes, -2, rules.RetentionBytes)
 	rules.CopyLagMs = r.limitOr(topicconfig.RemoteCopyLagMs, -1, rules.LocalMs)
 	rules.CopyLagBytes = r.limitOr(topicconfig.RemoteCopyLagBytes, -1, rules.LocalBytes)
 	rules.CopyLags = rules.CopyLagMs != AtMost(0) && rules.CopyLagBytes != AtMost(0)
+
 	// A time index entry has 12 bytes and is added after more than index.interval.bytes. The index is full when one
 	// slot is left (TimeIndex.isFull, LogSegment.append).
 	entries := max(0, r.integer(topicconfig.SegmentIndexBytes)/12-1)

@@ -26,6 +26,7 @@ func Summary(s Scenario) string {
 	case l.gone() == Never:
 		return "Kept forever, because " + e.whyKept() + "."
 	}
+
 	text := e.headline(l)
 	if unknown && sized {
 		text += fmt.Sprintf(" A busy partition keeps only %s.", units.FormatBytes(bytes))
@@ -34,6 +35,7 @@ func Summary(s Scenario) string {
 		local := about(l.at[DeletedLocally] - e.Start)
 		text += fmt.Sprintf(" On the brokers for up to %s, then in the remote tier only.", local)
 	}
+
 	return text
 }
 
@@ -43,11 +45,13 @@ func (e engine) headline(l life) string {
 	if l.at[Copied] != Never {
 		why = l.why[DeletedRemotely]
 	}
+
 	ms, timed := e.Rules.RetentionMs.Bounded()
 	instead := ""
 	if timed {
 		instead = " instead of " + about(ms)
 	}
+
 	bytes, _ := e.Rules.RetentionBytes.Bounded()
 	switch {
 	case why == BySize && !timed:
@@ -63,6 +67,7 @@ func (e engine) headline(l life) string {
 	case about(age) == about(ms):
 		return fmt.Sprintf("Kept for %s.", about(ms))
 	}
+
 	return fmt.Sprintf("Kept for %s, but up to %s, because %s%s.",
 		about(ms), about(age), e.whyLater(l, age-ms), e.cure(l, ms))
 }
@@ -84,10 +89,12 @@ func (e engine) whyLater(l life, later int64) string {
 	if l.at[Copied] != Never {
 		interval = e.TaskMs
 	}
+
 	reasons := []string{fmt.Sprintf("a segment stays active for %s", about(open))}
 	if e.BytesPerSecond == 0 {
 		reasons[0] += " at low throughput"
 	}
+
 	switch wait := later - open; {
 	case e.runsDaily():
 		reasons = append(reasons, "expired segments are deleted daily at 04:00")
@@ -96,6 +103,7 @@ func (e engine) whyLater(l life, later int64) string {
 	case wait > open/10:
 		reasons = append(reasons, fmt.Sprintf("the brokers check every %s", about(interval)))
 	}
+
 	return strings.Join(reasons, " and ")
 }
 
@@ -112,6 +120,7 @@ func (e engine) whyKept() string {
 	case timed:
 		return "Kafka before 3.7 never rolls the active segment of an idle tiered topic"
 	}
+
 	return "too little data follows the first segment to reach retention.bytes"
 }
 
@@ -125,6 +134,7 @@ func about(ms int64) string {
 	case ms >= 1000:
 		ms -= ms % 1000
 	}
+
 	return units.ReadableMs(ms)
 }
 

@@ -142,6 +142,7 @@ func (s server) ListResource(
 		c.end()
 		return nil, err
 	}
+
 	results := stream.Results
 	stream.Results = func(push func(tfprotov6.ListResourceResult) bool) {
 		defer c.end()

@@ -40,6 +40,7 @@ func (t WholeNumber) Validate(ctx context.Context, in tftypes.Value, at path.Pat
 	if _, err := t.Int64Type.ValueFromTerraform(ctx, in); err == nil {
 		return nil
 	}
+
 	var given big.Float
 	_ = in.As(&given)
 	title, detail := "Value must be a whole number", "= "+given.Text('g', 20)+". Use floor() or ceil()"
@@ -49,5 +50,6 @@ func (t WholeNumber) Validate(ctx context.Context, in tftypes.Value, at path.Pat
 	if at.Equal(path.Empty()) { // a function argument; Terraform appends the period
 		return diag.Diagnostics{diag.NewErrorDiagnostic(title, strings.TrimPrefix(detail, "= "))}
 	}
+
 	return diag.Diagnostics{diag.NewAttributeErrorDiagnostic(at, title, fmt.Sprintf("%s %s.", at, detail))}
 }

@@ -144,6 +144,7 @@ func adviseLargeMessages(c *check) *advice {
 	if !ok || message-12 <= segment {
 		return nil
 	}
+
 	return &advice{
 		title: "max.message.bytes exceeds the segment size", about: keys{MaxMessageBytes, SegmentBytes},
 		extent: float64(message - segment),
@@ -178,6 +179,7 @@ func adviseNoLocalSavings(c *check) *advice {
 	if !ok || !c.copies() || isExplicit || ms != followTotal || bytes != followTotal {
 		return nil
 	}
+
 	return &advice{
 		title: "Tiered storage frees no local disk",
 		about: keys{LocalRetentionMs, LocalRetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},
@@ -216,6 +218,7 @@ func adviseInheritedInfiniteRetention(c *check) *advice {
 	if !ok || !c.copies() || c.Own[RetentionMs] || ms >= 0 || bytes >= 0 {
 		return nil
 	}
+
 	return &advice{
 		title: "Remote data is never deleted",
 		about: keys{RetentionMs, RetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},

@@ -21,6 +21,7 @@ func FromBroker(broker map[string]string) Settings {
 			}
 		}
 	}
+
 	return defaults
 }
 
@@ -31,6 +32,7 @@ func TopicKey(brokerKey, value string) (key, translated string, ok bool) {
 	if _, shared := SpecOf(brokerKey); shared {
 		return "", "", false
 	}
+
 	for _, spec := range specs {
 		if slices.Contains(spec.BrokerKeys, brokerKey) {
 			return spec.Key, topicValue(brokerKey, strings.TrimSpace(value)), true
@@ -49,6 +51,7 @@ func topicValue(brokerKey, value string) string {
 	case !strings.HasSuffix(brokerKey, ".minutes"):
 		return value
 	}
+
 	n, err := strconv.ParseInt(value, 10, 32)
 	if err != nil {
 		return ""

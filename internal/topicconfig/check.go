@@ -207,6 +207,7 @@ func (c *check) accepts(key string, n int64) bool {
 			return false
 		}
 	}
+
 	for _, d := range dimensions {
 		if total, ok := c.number(d.total); key == d.local && ok && total >= 0 && n > c.mostLocal(total) {
 			return false

@@ -60,6 +60,7 @@ func parse(text string) topicconfig.TieredChange {
 			set(key, value)
 		}
 	}
+
 	return c
 }
 
@@ -236,6 +237,7 @@ func TestMessages_RuleBoundaries(t *testing.T) {
 			}
 		}
 	}
+
 	for _, system := range []topicconfig.Support{topicconfig.SupportOff, topicconfig.SupportUnknown} {
 		tiering := topicconfig.Tiering{System: system}
 		add(&messages, shown, tiering.Check(parse("tiered"))[0])
@@ -243,6 +245,7 @@ func TestMessages_RuleBoundaries(t *testing.T) {
 			t.Errorf("an untiered topic must not require tiered storage: %+v", problems)
 		}
 	}
+
 	kafkatest.Messages(t, "Topic settings and tiered storage", messages)
 }
 
@@ -278,6 +281,7 @@ func TestCheck_UnknownAndUnchangedValues(t *testing.T) {
 			t.Errorf("%s: at %q, want %q", more, got, want)
 		}
 	}
+
 	absent := topicconfig.TieredChange{
 		After: topicconfig.Settings{"remote.storage.enable": "true", "retention.ms": "x"},
 	}
@@ -324,6 +328,7 @@ func (d drawn) kafkaTakes() bool {
 	if !d.tiered {
 		return true
 	}
+
 	for _, pair := range [][2]int64{{d.localBytes, d.totalBytes}, {d.localMs, d.totalMs}} {
 		local, total := pair[0], pair[1]
 		if total > -1 && local != -2 && (local == -1 || local > total) {
@@ -333,6 +338,7 @@ func (d drawn) kafkaTakes() bool {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -379,24 +385,28 @@ func TestCheck_SuggestedValuesAreValid(t *testing.T) {
 				change += " " + key + "=" + pick(key, strings.Fields(choices[key])...)
 			}
 		}
+
 		tiering := cluster(pick("on", "", "3.6", "3.9", "4.0", "4.1", "4.4", "msk", "msk 3.6", "msk 4.4"))
 		service := rapid.SampledFrom([]*topicconfig.Rules{nil, nil, &eventStreams, &express}).Draw(t, "service")
 		if !tiering.MSK && service != nil {
 			tiering.Service = service
 			change += " remote.storage.enable=false" // these services have no tiered storage settings
 		}
+
 		problems := tiering.Check(parse(change))
 		for _, p := range problems {
 			offered := offer.FindStringSubmatch(p.Detail)
 			if offered == nil {
 				continue
 			}
+
 			for _, q := range tiering.Check(parse(change + " " + p.At + "=" + offered[1])) {
 				same := func(old problem.Problem) bool { return old.Title == q.Title && old.At == q.At }
 				if same(p) || q.Severity == problem.Error && !slices.ContainsFunc(problems, same) {
 					t.Fatalf("%s\n%+v\nwith the suggested value: %+v", change, p, q)
 				}
 			}
+
 			if tiering.Service != nil &&
 				(!tiering.Service.Allows(p.At) || tiering.Service.Check(p.At, offered[1]) != nil) {
 				t.Fatalf("%+v: the service rejects the suggested value", p)

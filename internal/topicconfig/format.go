@@ -25,6 +25,7 @@ func (s Settings) Explain(key string, own bool) string {
 	if inner, ok := strings.CutSuffix(text, ")"); ok {
 		return key + " = " + inner + ", the cluster's default)"
 	}
+
 	return key + " = " + text + " (the cluster's default)"
 }
 
@@ -48,6 +49,7 @@ func readable(key string, n int64) string {
 	case strings.HasSuffix(key, ".bytes") && n >= kib:
 		return size(n)
 	}
+
 	return ""
 }
 

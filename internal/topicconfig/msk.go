@@ -14,6 +14,7 @@ func checkMSKRestrictions(c *check) {
 	if !c.MSK {
 		return
 	}
+
 	before, had := c.Before[CleanupPolicy]
 	policy, known := c.policy()
 	if c.wasTiered() && had && known && !policy.Compact && !Equal(CleanupPolicy, before, c.After[CleanupPolicy]) {
@@ -24,11 +25,13 @@ func checkMSKRestrictions(c *check) {
 	if !c.tiered() {
 		return
 	}
+
 	if c.WasDisabled && !c.wasTiered() {
 		c.warnf("Tiered storage cannot be re-enabled on Amazon MSK", keys{RemoteStorageEnable},
 			"had tiered storage disabled (it has %s), and Amazon MSK does not allow enabling it again. Create a "+
 				"topic with a different name and migrate the clients to it.", MSKDisablePolicy)
 	}
+
 	for _, rule := range []struct{ key, title string }{
 		{SegmentBytes, "segment.bytes is too small for Amazon MSK"},
 		{SegmentMs, "segment.ms is too short for Amazon MSK"},
@@ -40,6 +43,7 @@ func checkMSKRestrictions(c *check) {
 				c.value(rule.key), c.offer(rule.key, "at least ", leastOnMSK[rule.key]))
 		}
 	}
+
 	if n, ok := c.number(RetentionMs); !c.Own[RetentionMs] && ok && (n < 0 || n >= leastOnMSK[RetentionMs]) {
 		c.warnf("Tiered topic requires an explicit retention.ms on Amazon MSK", keys{RetentionMs, RemoteStorageEnable},
 			"is tiered, so on Amazon MSK it cannot inherit %s.%s", c.value(RetentionMs), c.offer(RetentionMs, "", n))

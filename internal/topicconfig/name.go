@@ -28,6 +28,7 @@ func CheckName(name string) error {
 	case len(name) > MaxName:
 		return fmt.Errorf("%q has %d characters, but the maximum is %d", name, len(name), MaxName)
 	}
+
 	return nil
 }
 

@@ -19,6 +19,7 @@ func TestCheckName_MatchesKafka(t *testing.T) {
 			t.Errorf("%q: %v", name, err)
 		}
 	}
+
 	for name, reason := range map[string]string{
 		"": "empty", ".": "directory", "..": "directory", strings.Repeat("x", 250): "250 characters",
 		"bad/name": "'/'", "with blank": "' '", "größe": "'ö'", "a\n": `'\n'`, "\xff": "'\uFFFD'",

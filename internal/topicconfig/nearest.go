@@ -21,6 +21,7 @@ func Nearest(key string, among []string) string {
 			tied = true
 		}
 	}
+
 	if tied {
 		return ""
 	}
@@ -39,6 +40,7 @@ func distance(a, b string) int {
 	for j := range row {
 		row[j] = j
 	}
+
 	for i := 1; i <= len(a); i++ {
 		before, above, row = above, row, make([]int, len(b)+1)
 		row[0] = i
@@ -53,5 +55,6 @@ func distance(a, b string) int {
 			}
 		}
 	}
+
 	return row[len(b)]
 }

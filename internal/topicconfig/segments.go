@@ -21,6 +21,7 @@ func checkSegmentSize(c *check) {
 	if !ok || segment >= LeastSegmentBytes || c.Service != nil || c.MSK && c.tiered() {
 		return
 	}
+
 	const title = "segment.bytes is too small"
 	offer := c.offer(SegmentBytes, "at least ", LeastSegmentBytes)
 	switch {

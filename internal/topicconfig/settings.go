@@ -48,6 +48,7 @@ func Diff(from, to Settings) Change {
 			change.Set[key] = value
 		}
 	}
+
 	for _, key := range from.Keys() {
 		if _, keeps := to[key]; !keeps {
 			change.Remove = append(change.Remove, key)
@@ -123,6 +124,7 @@ func (s Spec) normalize(value string) (string, *InvalidError) {
 		return strings.Join(items, ","), nil
 	case Text:
 	}
+
 	return trimmed, nil
 }
 
@@ -142,6 +144,7 @@ func (s Spec) integer(value string) (int64, *InvalidError) {
 	if s.Type == Int {
 		bits, want = 32, "a whole number from -2147483648 to 2147483647"
 	}
+
 	n, err := strconv.ParseInt(strings.TrimSpace(value), 10, bits)
 	if err != nil && !errors.Is(err, strconv.ErrRange) {
 		want = "a whole number in decimal digits"
@@ -149,6 +152,7 @@ func (s Spec) integer(value string) (int64, *InvalidError) {
 	if err != nil {
 		return 0, &InvalidError{s.Key, value, want}
 	}
+
 	return n, nil
 }
 
@@ -174,6 +178,7 @@ func (s Settings) Policy() (Policy, error) {
 			return Policy{}, &InvalidError{CleanupPolicy, s[CleanupPolicy], policies.want(CleanupPolicy)}
 		}
 	}
+
 	return policy, nil
 }
 

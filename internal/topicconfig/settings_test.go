@@ -83,6 +83,7 @@ func TestKafkaDefaults_AreValidAndNormalized(t *testing.T) {
 	if errs := defaults.Validate(); len(errs) != 0 {
 		t.Error(errs)
 	}
+
 	for key, value := range defaults {
 		if got, err := topicconfig.Normalize(key, value); err != nil || got != value {
 			t.Errorf("%s: default %q normalizes to %q, %v", key, value, got, err)
@@ -128,10 +129,12 @@ func TestNormalize_IsIdempotent(t *testing.T) {
 			rapid.StringMatching(`[ 0]?-?[0-9]{1,19}(\.[0-9]+)?`), rapid.SampledFrom([]string{"true", " False", ""}),
 			rapid.StringMatching(`( ?(delete|compact|0:1)?,){0,4}`), rapid.String(),
 		).Draw(t, "text")
+
 		once, err := topicconfig.Normalize(spec.Key, text)
 		if err != nil {
 			t.Skip("the value is invalid for the type")
 		}
+
 		twice, err := topicconfig.Normalize(spec.Key, once)
 		if err != nil || once != twice || !topicconfig.Equal(spec.Key, text, once) {
 			t.Fatalf("%s: %q becomes %q, then %q (%v)", spec.Key, text, once, twice, err)
@@ -187,6 +190,7 @@ func TestRules_KeysAndRanges(t *testing.T) {
 	}, eventStreams.Keys()); diff != "" {
 		t.Error(diff)
 	}
+
 	if diff := cmp.Diff([]string{
 		"cleanup.policy", "compression.type", "delete.retention.ms", "max.compaction.lag.ms", "max.message.bytes",
 		"message.timestamp.after.max.ms", "message.timestamp.before.max.ms", "message.timestamp.type",
@@ -194,6 +198,7 @@ func TestRules_KeysAndRanges(t *testing.T) {
 	}, express.Keys()); diff != "" {
 		t.Error(diff)
 	}
+
 	for _, c := range []struct {
 		rules                 topicconfig.Rules
 		key, allowed, refused string
@@ -221,6 +226,7 @@ func TestRules_KeysAndRanges(t *testing.T) {
 			t.Errorf("%s = %s is accepted", c.key, c.refused)
 		}
 	}
+
 	for n, want := range map[int64]string{
 		102399: "102399 false", 102400: "102400 true", 1 << 50: "2199023255552 true",
 	} {
@@ -228,6 +234,7 @@ func TestRules_KeysAndRanges(t *testing.T) {
 			t.Errorf("Fit(%d) = %d, %v; want %s", n, fit, ok, want)
 		}
 	}
+
 	if _, ok := express.Fit("local.retention.bytes", 12345); ok {
 		t.Error("Fit succeeded for a setting that is not allowed")
 	}
@@ -239,10 +246,12 @@ func TestFromBroker_TranslatesNamesAndUnits(t *testing.T) {
 		"log.retention.hours": "168", "log.retention.ms": "", "log.roll.hours": "24", "log.roll.ms": "60000",
 		"log.segment.bytes": "104857600", "unrelated": "x", "log.roll.jitter.hours": "many",
 	})
+
 	want := topicconfig.Settings{"retention.ms": "604800000", "segment.ms": "60000", "segment.bytes": "104857600"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
+
 	for _, c := range [][4]string{
 		{"log.retention.ms", "1000", "retention.ms", "1000"},
 		{"log.retention.minutes", "10", "retention.ms", "600000"},

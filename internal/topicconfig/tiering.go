@@ -116,16 +116,19 @@ func checkLocalRetention(c *check) {
 		if !ok || !c.tiered() || c.stopped() || total < 0 || local == followTotal || local != noLimit && local <= most {
 			continue
 		}
+
 		severity, title, is := problem.Error, "Local retention exceeds the total retention", "is "+d.longer+" than"
 		if local == total { // Kafka itself allows this
 			severity, title, is = problem.Warning, "Local retention must be less than the total retention",
 				"on Amazon MSK must be less than"
 		}
+
 		both := ""
 		if c.Changed[d.total] && !c.Changed[d.local] { // another resource may manage the local retention
 			both = fmt.Sprintf("\nIf this plan lowers both, apply %s first, or set both in the topic's config.",
 				d.local)
 		}
+
 		c.add(severity, title, keys{d.local, d.total, RemoteStorageEnable, RemoteLogCopyDisable},
 			fmt.Sprintf("has %s, which %s %s. Set %s to at most %s, or raise %s.%s",
 				c.value(d.local), is, c.value(d.total), d.local, amount(d.local, most), d.total, both))
@@ -149,6 +152,7 @@ func checkCopyDisabled(c *check) {
 	if !c.stopped() {
 		return
 	}
+
 	for _, d := range dimensions {
 		local, total, ok := c.numbers(d.local, d.total)
 		if ok && local != followTotal && local != total {
@@ -185,6 +189,7 @@ func (c *check) localLimit(d dimension) (int64, bool) {
 	case local == noLimit:
 		local = total
 	}
+
 	return max(min(local, c.mostLocal(total)), 0), ok
 }
 
@@ -197,6 +202,7 @@ func checkDisabling(c *check) {
 	if !c.wasTiered() || !c.untiered() {
 		return
 	}
+
 	about := keys{RemoteStorageEnable}
 	const (
 		readOnly = "To stop copying and keep the data until it expires, keep tiered storage enabled, remove the " +
@@ -204,10 +210,12 @@ func checkDisabling(c *check) {
 		unmanage = "To stop managing tiered storage without changing it, remove its settings from config, or replace " +
 			"the kafkastorage_topic_tiered_storage with a removed block that has destroy = false."
 	)
+
 	consent := "delete_remote_data_on_disable = true"
 	if c.Own[RemoteLogDeleteOnDisable] && !c.After.IsTrue(RemoteLogDeleteOnDisable) {
 		consent += " and remove " + RemoteLogDeleteOnDisable
 	}
+
 	switch old := c.lacks(Version{3, 9}); {
 	case old && !c.MSK:
 		c.errorf("Kafka version does not support disabling tiered storage", about,
@@ -244,6 +252,7 @@ func describeRemoteOnlyData(c *check) string {
 			lost = append(lost, "beyond the newest "+size(limit)+" of a partition")
 		}
 	}
+
 	if len(lost) == 0 {
 		return "all data that is only in the remote tier"
 	}

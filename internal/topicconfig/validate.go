@@ -63,6 +63,7 @@ func (l Limits) allow(as Type, written, normal string) bool {
 	case as == List:
 		return l.allowList(written)
 	}
+
 	return len(l.Words) == 0 || slices.Contains(l.Words, normal)
 }
 
@@ -72,6 +73,7 @@ func (l Limits) allowList(written string) bool {
 	if strings.TrimSpace(written) == "" {
 		return !l.Filled
 	}
+
 	items := strings.Split(written, ",")
 	for _, item := range items {
 		item = strings.TrimSpace(item)
@@ -82,6 +84,7 @@ func (l Limits) allowList(written string) bool {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -113,5 +116,6 @@ func (l Limits) want(key string) string {
 	case l.Most == math.MaxInt64:
 		return "at least " + amount(key, l.Least)
 	}
+
 	return "from " + amount(key, l.Least) + " to " + amount(key, l.Most)
 }

@@ -19,10 +19,12 @@ func ParseVersion(text string) (Version, error) {
 	if trimmed == "" {
 		return Version{}, nil
 	}
+
 	parts := strings.SplitN(strings.TrimPrefix(trimmed, "v"), ".", 3)
 	if len(parts) < 2 || !isDigits(parts[0]) || !isDigits(parts[1]) || len(parts) == 3 && parts[2] == "" {
 		return Version{}, notAVersion(text)
 	}
+
 	major, errMajor := strconv.Atoi(parts[0])
 	minor, errMinor := strconv.Atoi(parts[1])
 	if errMajor != nil || errMinor != nil || major == 0 {

@@ -19,15 +19,18 @@ func TestVersion(t *testing.T) {
 			t.Errorf("%q reads %v, %v; want %v", text, got, err, want)
 		}
 	}
+
 	for _, text := range []string{"4", "four.one", "4.", ".1", "4.x", "4.1.", "-4.1", "0.11", "9999999999999999999.1"} {
 		if got, err := topicconfig.ParseVersion(text); err == nil {
 			t.Errorf("%q reads %v", text, got)
 		}
 	}
+
 	var unknown topicconfig.Version
 	if unknown.Known() || unknown.AtLeast(0, 0) || unknown.Before(99, 0) || unknown.String() != "unknown" {
 		t.Errorf("%+v", unknown)
 	}
+
 	v := topicconfig.Version{Major: 3, Minor: 10}
 	for _, c := range []struct {
 		major, minor int

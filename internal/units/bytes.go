@@ -40,14 +40,17 @@ func ParseBytes(text string) (int64, error) {
 		return 0, errors.New("the size is empty: use a number of bytes, such as 1073741824, or a number with an IEC " +
 			"unit, such as 1GiB")
 	}
+
 	digits := strings.IndexFunc(trimmed, func(r rune) bool { return (r < '0' || r > '9') && r != '.' })
 	if digits < 0 {
 		digits = len(trimmed)
 	}
+
 	number, suffix := trimmed[:digits], strings.TrimSpace(trimmed[digits:])
 	if number == "" {
 		return 0, fmt.Errorf("%q is not a valid size: it must start with a digit and cannot be negative", text)
 	}
+
 	shift, err := parseUnit(suffix)
 	if err != nil {
 		return 0, err
@@ -65,10 +68,12 @@ func scale(text, number string, shift uint) (int64, error) {
 	if len(number) > 60 {
 		return 0, fmt.Errorf("%q is not a valid size: it has too many digits", text)
 	}
+
 	mantissa, ok := new(big.Int).SetString(whole+fraction, 10)
 	if !ok {
 		return 0, fmt.Errorf("%q is not a valid size", text)
 	}
+
 	mantissa.Lsh(mantissa, shift)
 	divisor := new(big.Int).Exp(ten, big.NewInt(int64(len(fraction))), nil)
 	bytes, rest := new(big.Int).QuoRem(mantissa, divisor, new(big.Int))
@@ -78,6 +83,7 @@ func scale(text, number string, shift uint) (int64, error) {
 	if bytes.Cmp(maxInt64) > 0 {
 		return 0, fmt.Errorf("%q exceeds Kafka's maximum of 9223372036854775807 bytes", text)
 	}
+
 	return bytes.Int64(), nil
 }
 
@@ -87,6 +93,7 @@ func parseUnit(suffix string) (uint, error) {
 	case "", "b", "byte", "bytes":
 		return 0, nil
 	}
+
 	for _, u := range unitsDown {
 		initial := u.name[:1]
 		if strings.EqualFold(suffix, u.name) || strings.EqualFold(suffix, initial+"i") {
@@ -97,6 +104,7 @@ func parseUnit(suffix string) (uint, error) {
 				"power of 1024, or a plain number of bytes", suffix, u.name)
 		}
 	}
+
 	return 0, fmt.Errorf("unknown unit %q: use B, KiB, MiB, GiB, TiB, PiB or EiB", suffix)
 }
 
@@ -108,6 +116,7 @@ func FormatBytes(n int64) string {
 	if n < 0 {
 		sign = "-"
 	}
+
 	for _, u := range unitsDown {
 		one := new(big.Int).Lsh(big.NewInt(1), u.shift)
 		if magnitude.Cmp(one) < 0 {
@@ -119,6 +128,7 @@ func FormatBytes(n int64) string {
 			return sign + trimDecimals(quotient, maxDecimals) + " " + u.name
 		}
 	}
+
 	return sign + magnitude.String() + " B"
 }
 
@@ -128,6 +138,7 @@ func trimDecimals(value *big.Int, decimals int) string {
 	for len(text) <= decimals {
 		text = "0" + text
 	}
+
 	whole, fraction := text[:len(text)-decimals], strings.TrimRight(text[len(text)-decimals:], "0")
 	if fraction == "" {
 		return whole
@@ -156,6 +167,7 @@ func ReadableAs(n, other *big.Int) string {
 		}
 		return Grouped(whole) + "." + tenth.String() + " " + u.name
 	}
+
 	return Grouped(n) + " B"
 }
 
@@ -166,6 +178,7 @@ func Grouped(n *big.Int) string {
 	if n.Sign() < 0 {
 		out.WriteByte('-')
 	}
+
 	for i, digit := range digits {
 		if i > 0 && (len(digits)-i)%3 == 0 {
 			out.WriteByte(',')

@@ -85,6 +85,7 @@ func TestReadable_Truncates(t *testing.T) {
 			t.Errorf("Readable(%d) = %q, want %q", n, got, want)
 		}
 	}
+
 	if got := units.ReadableAs(big.NewInt(2199023255552), big.NewInt(21662741300)); got != "2,048.0 GiB" {
 		t.Errorf("in the unit of another number: %q", got)
 	}
@@ -98,6 +99,7 @@ func FuzzParseBytes(f *testing.F) {
 	for _, seed := range []string{"", "1", "10GiB", "1.5 TiB", "-1", "99999999999999999999EiB", "1e9", "½GiB"} {
 		f.Add(seed)
 	}
+
 	f.Fuzz(func(t *testing.T, text string) {
 		n, err := units.ParseBytes(text)
 		if err == nil && n < 0 {

@@ -26,6 +26,7 @@ func ReadableMs(ms int64) string {
 	if ms == 0 {
 		return "0 ms"
 	}
+
 	var parts []string
 	rest := ms
 	for _, span := range spans {
@@ -35,6 +36,7 @@ func ReadableMs(ms int64) string {
 			rest -= whole * span.ms
 		}
 	}
+
 	text := strings.Join(parts, " ")
 	if ms < 0 {
 		return "-" + text
@@ -69,25 +71,30 @@ func ParseMs(text string) (int64, error) {
 	if n, err := strconv.ParseInt(rest, 10, 64); err == nil && n >= 0 {
 		return n, nil
 	}
+
 	var sum int64
 	for rest != "" {
 		digits := strings.IndexFunc(rest, func(r rune) bool { return r < '0' || r > '9' })
 		if digits < 1 {
 			return 0, notASpan(text)
 		}
+
 		n, err := strconv.ParseInt(rest[:digits], 10, 64)
 		if err != nil {
 			return 0, notASpan(text)
 		}
+
 		rest = strings.TrimLeft(rest[digits:], " ")
 		letters := strings.IndexFunc(rest+" ", func(r rune) bool { return r < 'a' || r > 'z' })
 		ms, known := spanNames[rest[:letters]]
 		if !known || n > (1<<63-1-sum)/ms {
 			return 0, notASpan(text)
 		}
+
 		sum += n * ms
 		rest = strings.TrimLeft(rest[letters:], " ")
 	}
+
 	return sum, nil
 }
 

@@ -44,6 +44,7 @@ func TestParseMs(t *testing.T) {
 			t.Errorf("ParseMs(%q) = %d, %v, want %d", text, got, err, want)
 		}
 	}
+
 	for _, text := range []string{
 		"", "d", "7x", "-1", "-1d", "1.5d", "7d7", "9223372036854775808", "106751991168d", "7D", "1d,2h",
 	} {

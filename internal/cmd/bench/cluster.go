@@ -71,11 +71,13 @@ func serve(delay string) error {
 	if err != nil {
 		return err
 	}
+
 	fake, err := kafkatest.NewFake(kafkatest.FakeOptions{Delay: by})
 	if err != nil {
 		return err
 	}
 	defer fake.Close()
+
 	out := json.NewEncoder(os.Stdout)
 	err = out.Encode(fake.Bootstrap())
 	for lines := bufio.NewScanner(os.Stdin); err == nil && lines.Scan(); fake.ForgetRequests() {

@@ -63,6 +63,7 @@ func main() {
 	default:
 		err = bench(ctx)
 	}
+
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "bench:", err)
@@ -86,6 +87,7 @@ func bench(ctx context.Context) error {
 		subjects = append(subjects, subject{name, binary, template})
 		return err
 	}
+
 	flag.Func("provider", "NAME=BINARY of another build of this provider; may be repeated", func(value string) error {
 		name, binary, _ := strings.Cut(value, "=")
 		return add(name, binary, ownTemplate)
@@ -158,6 +160,7 @@ func measure(ctx context.Context, c cluster, subject subject, samples map[cell][
 		at := cell{phase.name, subject.name}
 		samples[at] = append(samples[at], s)
 	}
+
 	return nil
 }
 

@@ -32,10 +32,12 @@ func measureProvider(usage, binary string) error {
 	if !ok {
 		return failed
 	}
+
 	file, err := os.OpenFile(usage, os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}
+
 	_, err = fmt.Fprintln(file, int64(provider.ProcessState.UserTime()+provider.ProcessState.SystemTime()), used.Maxrss)
 	return errors.Join(failed, err, file.Close())
 }
@@ -47,6 +49,7 @@ func (s *sample) readUsage(file string) error {
 		return err
 	}
 	defer func() { _ = usage.Close() }()
+
 	for {
 		var cpu, memory int64
 		_, err := fmt.Fscanln(usage, &cpu, &memory)
@@ -56,9 +59,11 @@ func (s *sample) readUsage(file string) error {
 		if err != nil {
 			return err
 		}
+
 		if runtime.GOOS != "darwin" { // getrusage(2) reports KiB, except on macOS
 			memory *= 1024
 		}
+
 		s.cpu += time.Duration(cpu)
 		s.memory = max(s.memory, memory)
 	}

@@ -44,11 +44,13 @@ func run(ctx context.Context, root string, out io.Writer) error {
 		return err
 	}
 	defer cluster.Close()
+
 	w, err := tftest.NewSandbox()
 	if err != nil {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(w.Dir) }()
+
 	fmt.Fprint(out, "Building the provider. The first time, this takes a minute or two.\n\n")
 	if err := tftest.BuildProvider(ctx, w.Provider()); err != nil {
 		return err
@@ -95,6 +97,7 @@ func copyQuickstart(root, dir, bootstrap string) error {
 	if err := os.CopyFS(dir, os.DirFS(filepath.Join(root, "examples", "quickstart"))); err != nil {
 		return err
 	}
+
 	variables, err := json.Marshal(map[string]any{
 		"bootstrap_servers": strings.Split(bootstrap, ","), "tls_enabled": false, "capacity_bytes": int64(2 << 40),
 	})
@@ -116,15 +119,18 @@ func correct(file, refusal string, out io.Writer) error {
 	if topic == nil || offered == nil {
 		return errors.New("the error does not name a topic and a size that fits")
 	}
+
 	content, err := os.ReadFile(file)
 	if err != nil {
 		return err
 	}
+
 	start := strings.Index(string(content), strconv.Quote(topic[1])+" = {")
 	at := writtenSize.FindIndex(content[max(0, start):])
 	if start < 0 || at == nil {
 		return fmt.Errorf("%s sets no size for %s", file, topic[1])
 	}
+
 	before, old, after := content[:start+at[0]], content[start+at[0]:start+at[1]], content[start+at[1]:]
 	corrected := fmt.Sprintf(`"retention.bytes" = %s`, offered[1])
 	fmt.Fprintf(out, "  main.tf, %s\n  - %s\n  + %s\n\n", topic[1], old, corrected)

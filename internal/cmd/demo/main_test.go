@@ -14,10 +14,12 @@ func TestDemo(t *testing.T) {
 	if _, err := exec.LookPath("terraform"); err != nil {
 		t.Skip("terraform is not on PATH")
 	}
+
 	var out strings.Builder
 	if err := run(t.Context(), "../../..", &out); err != nil {
 		t.Fatalf("%v\n%s", err, out.String())
 	}
+
 	rest := out.String()
 	for _, want := range []string{
 		"Error: Storage limit", "1,843.1 GiB", "\n  + \"retention.bytes\" = ",

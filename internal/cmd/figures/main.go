@@ -33,6 +33,7 @@ func figures() map[string]string {
 		topicconfig.RetentionMs: "432000000", topicconfig.LocalRetentionMs: "172800000",
 		topicconfig.RemoteStorageEnable: "true",
 	}
+
 	return map[string]string{
 		"retention.svg":        draw(retention.Scenario{BytesPerSecond: 1024}, plain),
 		"retention-tiered.svg": draw(retention.Scenario{BytesPerSecond: 49152, TieredFrom: dayMs / 2}, tiered),
@@ -92,6 +93,7 @@ func draw(s retention.Scenario, settings topicconfig.Settings) string {
 	bar := func(class string, from, to int64, y int) {
 		fmt.Fprintf(&svg, `<rect class="%s" x="%d" y="%d" width="%d" height="22"/>`+"\n", class, from, y, to-from)
 	}
+
 	bar("open", left, at(retention.Closed), top)
 	for i, r := range rows {
 		y, gone := top+i*rowHeight, at(r.gone)
@@ -104,6 +106,7 @@ func draw(s retention.Scenario, settings topicconfig.Settings) string {
 		fmt.Fprintf(&svg, `<path class="gone" d="M%d %dl12 12m0 -12l-12 12"/>`, gone+6, y+5)
 		fmt.Fprintf(&svg, `<text x="%d" y="%d">first record is deleted</text>`+"\n", gone+26, y+16)
 	}
+
 	fmt.Fprintf(&svg, `<path d="M%d %dH%d"/>`+"\n", left, bottom, right)
 	for day := range days + 1 {
 		fmt.Fprintf(&svg, `<text class="middle" x="%d" y="%d">%d d</text>`+"\n", x(day*dayMs), bottom+18, day)
