@@ -33,7 +33,7 @@ func main() {
 	if *isDebug {
 		options = append(options, tf6server.WithManagedDebug())
 	} else {
-		endWithTerraform()
+		exitWithTerraform()
 	}
 
 	serve := func() tfprotov6.ProviderServer { return server.New(provider.New(version)()) }
@@ -42,10 +42,10 @@ func main() {
 	}
 }
 
-// endWithTerraform lets Terraform decide when the provider exits. CI systems often cancel a job by sending SIGTERM to
+// exitWithTerraform lets Terraform decide when the provider exits. CI systems often cancel a job by sending SIGTERM to
 // all its processes. Terraform then shuts down gracefully, and needs the provider to save resources that are being
 // created. If Terraform dies, the provider exits once the operating system reparents it.
-func endWithTerraform() {
+func exitWithTerraform() {
 	signal.Ignore(syscall.SIGTERM)
 	terraform := os.Getppid()
 	go func() {

@@ -13,14 +13,14 @@ import (
 
 const module = "github.com/kafkastorage/terraform-provider-kafkastorage"
 
-// order lists the packages: each imports only those before it. Tests may also import test support.
-var order = []string{
+// layers lists the packages: each imports only those before it. Tests may also import test support.
+var layers = []string{
 	"units", "problem", "topicconfig", "reservation", "measurement", "retention", "access", "plan", "storagelimit",
 	"kafka", "tfvalue", "functions", "providerconfig", "server", "provider", "kafkatest", "tftest", "cmd",
 }
 
 // pure packages are deterministic: they use no Kafka client, Terraform, clock or I/O.
-var pure = order[:slices.Index(order, "kafka")]
+var pure = layers[:slices.Index(layers, "kafka")]
 
 // impure lists the standard packages, including their subpackages, that pure packages must not import.
 var impure = []string{
@@ -28,8 +28,8 @@ var impure = []string{
 	"unsafe",
 }
 
-// reserved lists the only packages that may import a module, in their tests as well.
-var reserved = map[string][]string{
+// restrictedModules lists the only packages that may import a module, in their tests as well.
+var restrictedModules = map[string][]string{
 	"github.com/twmb/franz-go":               {"kafka", "kafkatest"},
 	"github.com/hashicorp/terraform-plugin-": {"tfvalue", "functions", "providerconfig", "server", "provider", "main"},
 }
@@ -48,13 +48,13 @@ func TestImports_FollowLayering(t *testing.T) {
 		}
 
 		for _, imported := range p.Imports {
-			if why := refuse(p.ImportPath, imported, false); why != "" {
+			if why := importViolation(p.ImportPath, imported, false); why != "" {
 				t.Errorf("%s imports %s: %s", p.ImportPath, imported, why)
 			}
 		}
 
 		for _, imported := range slices.Concat(p.TestImports_FollowLayering, p.XTestImports) {
-			if why := refuse(p.ImportPath, imported, true); why != "" {
+			if why := importViolation(p.ImportPath, imported, true); why != "" {
 				t.Errorf("tests of %s import %s: %s", p.ImportPath, imported, why)
 			}
 		}
@@ -82,27 +82,27 @@ func TestImports_ViolationsAreDetected(t *testing.T) {
 		{"", module + "/internal/provider", false, false},
 		{"/internal/newcomer", "strconv", false, true},
 	} {
-		if got := refuse(module+tt.from, tt.imported, tt.test); (got != "") != tt.refused {
+		if got := importViolation(module+tt.from, tt.imported, tt.test); (got != "") != tt.refused {
 			t.Errorf("%q imports %s (test: %v): %q", tt.from, tt.imported, tt.test, got)
 		}
 	}
 }
 
-// refuse returns why an import is forbidden, or "" if it is allowed.
-func refuse(from, imported string, test bool) string {
+// importViolation returns why an import is forbidden, or "" if it is allowed.
+func importViolation(from, imported string, test bool) string {
 	name := nameOf(from)
-	at, to := slices.Index(order, name), slices.Index(order, nameOf(imported))
+	at, to := slices.Index(layers, name), slices.Index(layers, nameOf(imported))
 	if at < 0 && name != "main" && name != "internal" {
 		return "the package is not in the order"
 	}
 
-	for prefix, allowed := range reserved {
+	for prefix, allowed := range restrictedModules {
 		if strings.HasPrefix(imported, prefix) && !slices.Contains(allowed, name) {
 			return "only " + strings.Join(allowed, " and ") + " may"
 		}
 	}
 
-	if at >= 0 && to > at && (!test || !strings.HasSuffix(order[to], "test")) {
+	if at >= 0 && to > at && (!test || !strings.HasSuffix(layers[to], "test")) {
 		return "it comes later in the order"
 	}
 	if test || !slices.Contains(pure, name) {

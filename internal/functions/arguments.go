@@ -25,7 +25,7 @@ func readClusterArgument(argument types.Dynamic) (reservation.Platform, topiccon
 	if err != nil {
 		return "", nil, err
 	}
-	name, given, err := textOf("platform", attributes["platform"])
+	name, given, err := stringOf("platform", attributes["platform"])
 	if err != nil {
 		return "", nil, err
 	}
@@ -83,7 +83,7 @@ func countArgument(
 	defaultKey string,
 	defaults topicconfig.Settings,
 ) (int64, error) {
-	text, given, err := textOf(name, attributes[name])
+	text, given, err := stringOf(name, attributes[name])
 	if err != nil {
 		return 0, err
 	}
@@ -115,7 +115,7 @@ func settingsArgument(name string, value attr.Value) (topicconfig.Settings, erro
 	}
 
 	for _, key := range slices.Sorted(maps.Keys(elements)) {
-		text, given, err := textOf(fmt.Sprintf("%s[%q]", name, key), elements[key])
+		text, given, err := stringOf(fmt.Sprintf("%s[%q]", name, key), elements[key])
 		if err != nil {
 			return nil, err
 		}
@@ -152,15 +152,15 @@ func elementsOf(value attr.Value) (map[string]attr.Value, bool) {
 	return nil, false
 }
 
-// textOf converts a string, number or boolean to a Kafka config value. given is false if it is null or absent.
-func textOf(name string, value attr.Value) (text string, given bool, err error) {
+// stringOf converts a string, number or boolean to a Kafka config value. given is false if it is null or absent.
+func stringOf(name string, value attr.Value) (text string, given bool, err error) {
 	if tfvalue.IsNull(value) {
 		return "", false, nil
 	}
 
 	switch v := value.(type) {
 	case types.Dynamic:
-		return textOf(name, v.UnderlyingValue())
+		return stringOf(name, v.UnderlyingValue())
 	case types.String:
 		return v.ValueString(), true, nil
 	case types.Bool:
@@ -178,8 +178,8 @@ func textOf(name string, value attr.Value) (text string, given bool, err error) 
 func decimalText(number types.Number) string {
 	n := number.ValueBigFloat()
 	if n.IsInt() {
-		whole, _ := n.Int(nil)
-		return whole.String()
+		integer, _ := n.Int(nil)
+		return integer.String()
 	}
 	text := n.Text('f', 20)
 	return strings.TrimRight(text, "0")

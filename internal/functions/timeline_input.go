@@ -72,7 +72,7 @@ func (r *timelineReader) fail(input string, err error) {
 }
 
 // ReadTimeline parses the inputs. The error is a [*TimelineError].
-func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (Timeline, error) {
+func ReadTimeline(attributes map[string]attr.Value, defaults TimelineDefaults) (Timeline, error) {
 	r := &timelineReader{attributes: attributes}
 	for _, name := range slices.Sorted(maps.Keys(attributes)) {
 		if !slices.Contains(TimelineInputs, name) {
@@ -80,28 +80,28 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 		}
 	}
 
-	platform := r.text("platform", assumed.Platform)
+	platform := r.text("platform", defaults.Platform)
 	if !slices.Contains(timelinePlatforms, platform) {
 		r.fail("platform", fmt.Errorf("use one of %s, not %q", strings.Join(timelinePlatforms, ", "), platform))
 	}
-	if assumed.Settings == nil {
-		assumed.Settings = reservation.Platform(platform).Defaults()
+	if defaults.Settings == nil {
+		defaults.Settings = reservation.Platform(platform).Defaults()
 	}
 
-	start, stop := r.moment("start", time.Unix(0, 0).UTC()), r.moment("stop", time.Time{})
-	partitions := r.whole("partitions", max(1, assumed.Partitions), 1)
+	start, stop := r.timestamp("start", time.Unix(0, 0).UTC()), r.timestamp("stop", time.Time{})
+	partitions := r.integer("partitions", max(1, defaults.Partitions), 1)
 	s := retention.Scenario{
-		Rules: r.rules(assumed.Settings), Version: assumed.Version,
-		Start: start.UnixMilli(), TieredFrom: r.moment("tiered_from", start).UnixMilli(),
-		CheckMs: assumed.CheckMs, TaskMs: assumed.TaskMs,
+		Rules: r.rules(defaults.Settings), Version: defaults.Version,
+		Start: start.UnixMilli(), TieredFrom: r.timestamp("tiered_from", start).UnixMilli(),
+		CheckMs: defaults.CheckMs, TaskMs: defaults.TaskMs,
 	}
-	if r.given("throughput_bytes_per_second") {
-		s.BytesPerSecond = max(1, r.whole("throughput_bytes_per_second", 0, 1)/partitions)
-	} else if assumed.BytesPerSecond != nil && *assumed.BytesPerSecond > 0 { // an idle topic's future rate is unknown
-		s.BytesPerSecond = max(1, *assumed.BytesPerSecond/partitions)
+	if r.isSet("throughput_bytes_per_second") {
+		s.BytesPerSecond = max(1, r.integer("throughput_bytes_per_second", 0, 1)/partitions)
+	} else if defaults.BytesPerSecond != nil && *defaults.BytesPerSecond > 0 { // an idle topic's future rate is unknown
+		s.BytesPerSecond = max(1, *defaults.BytesPerSecond/partitions)
 	}
 
-	if r.given("stop") {
+	if r.isSet("stop") {
 		s.Stop = stop.UnixMilli()
 		if s.Stop <= s.Start {
 			r.fail("stop", errors.New("must be after start"))
@@ -113,18 +113,18 @@ func ReadTimeline(attributes map[string]attr.Value, assumed TimelineDefaults) (T
 		s.Version = version
 	}
 
-	if r.given("tiered_from") && (platform == apsaraMQ || !s.Rules.Tiered) {
+	if r.isSet("tiered_from") && (platform == apsaraMQ || !s.Rules.Tiered) {
 		r.fail("tiered_from", errors.New(`requires "remote.storage.enable" = true, in config or on the topic`))
 	}
 
 	_, offset := start.Zone()
 	if platform == apsaraMQ {
-		used := r.whole("disk_used_percent", 0, 0)
+		used := r.integer("disk_used_percent", 0, 0)
 		s.ApsaraMQ = &retention.ApsaraMQ{DiskUsedPercent: used, UTCOffsetMs: int64(offset) * 1000}
 		if used >= 90 {
 			r.fail("disk_used_percent", errors.New("must be below 90, because ApsaraMQ rejects writes at that level"))
 		}
-	} else if r.given("disk_used_percent") {
+	} else if r.isSet("disk_used_percent") {
 		r.fail("disk_used_percent", fmt.Errorf("requires platform = %q", apsaraMQ))
 	}
 
@@ -143,10 +143,10 @@ func (r *timelineReader) rules(settings topicconfig.Settings) retention.Rules {
 	return rules
 }
 
-func (r *timelineReader) given(name string) bool { return !tfvalue.IsNull(r.attributes[name]) }
+func (r *timelineReader) isSet(name string) bool { return !tfvalue.IsNull(r.attributes[name]) }
 
 func (r *timelineReader) text(name, fallback string) string {
-	text, given, err := textOf(name, r.attributes[name])
+	text, given, err := stringOf(name, r.attributes[name])
 	r.fail(name, err)
 	if !given {
 		return fallback
@@ -154,24 +154,24 @@ func (r *timelineReader) text(name, fallback string) string {
 	return text
 }
 
-func (r *timelineReader) whole(name string, fallback, least int64) int64 {
+func (r *timelineReader) integer(name string, fallback, minimum int64) int64 {
 	n, err := strconv.ParseInt(r.text(name, fmt.Sprint(fallback)), 10, 64)
-	if err != nil || n < least {
-		r.fail(name, fmt.Errorf("must be a whole number of at least %d", least))
-		return max(1, least)
+	if err != nil || n < minimum {
+		r.fail(name, fmt.Errorf("must be a whole number of at least %d", minimum))
+		return max(1, minimum)
 	}
 	return n
 }
 
-func (r *timelineReader) moment(name string, fallback time.Time) time.Time {
+func (r *timelineReader) timestamp(name string, fallback time.Time) time.Time {
 	text := r.text(name, "")
 	if text == "" {
 		return fallback
 	}
 
-	moment, err := time.Parse(time.RFC3339, text)
+	parsed, err := time.Parse(time.RFC3339, text)
 	if err != nil {
 		r.fail(name, fmt.Errorf("%q is not an RFC 3339 timestamp, such as 2026-01-31T06:00:00Z", text))
 	}
-	return moment
+	return parsed
 }

@@ -23,13 +23,13 @@ func config(key, value string) attr.Value {
 
 func TestReadTimeline_RejectsInvalidInputs(t *testing.T) {
 	t.Parallel()
-	text, whole := types.StringValue, types.Int64Value
+	text, integer := types.StringValue, types.Int64Value
 	for _, tt := range []struct {
 		input, says string
 		inputs      inputs
 	}{
-		{"throughput_bytes_per_second", "at least 1", inputs{"throughput_bytes_per_second": whole(0)}},
-		{"partitions", "at least 1", inputs{"partitions": whole(0)}},
+		{"throughput_bytes_per_second", "at least 1", inputs{"throughput_bytes_per_second": integer(0)}},
+		{"partitions", "at least 1", inputs{"partitions": integer(0)}},
 		{"config", "a compacted topic", inputs{"config": config("cleanup.policy", "compact")}},
 		{"config", "retention.ms", inputs{"config": config("retention.ms", "soon")}},
 		{"platform", "use one of kafka", inputs{"platform": text("redpanda")}},
@@ -37,11 +37,11 @@ func TestReadTimeline_RejectsInvalidInputs(t *testing.T) {
 		{"start", "such as 2026-01-31T06:00:00Z", inputs{"start": text("tomorrow")}},
 		{"stop", "after start", inputs{"stop": text("1970-01-01T00:00:00Z")}},
 		{"tiered_from", "remote.storage.enable", inputs{"tiered_from": text("1970-01-02T00:00:00Z")}},
-		{"disk_used_percent", "requires platform", inputs{"disk_used_percent": whole(80)}},
-		{"disk_used_percent", "below 90", inputs{"disk_used_percent": whole(90), "platform": text(apsaraMQ)}},
+		{"disk_used_percent", "requires platform", inputs{"disk_used_percent": integer(80)}},
+		{"disk_used_percent", "below 90", inputs{"disk_used_percent": integer(90), "platform": text(apsaraMQ)}},
 		{"horizon", "unknown argument", inputs{"horizon": text("30d")}},
 	} {
-		all := inputs{"throughput_bytes_per_second": whole(1000)}
+		all := inputs{"throughput_bytes_per_second": integer(1000)}
 		maps.Copy(all, tt.inputs)
 		_, err := ReadTimeline(all, TimelineDefaults{Platform: "kafka"})
 		var refused *TimelineError
@@ -80,11 +80,11 @@ func TestReadTimeline_TimeZone(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	deleted := input.moment(retention.Forecast(input.scenario).FirstMessage.Latest).ValueString()
+	deleted := input.timestamp(retention.Forecast(input.scenario).FirstMessage.Latest).ValueString()
 	if deleted != "2026-01-06T04:00:00+08:00" {
 		t.Errorf("deleted at %s", deleted)
 	}
-	if late := input.moment(retention.Never); !late.IsNull() {
+	if late := input.timestamp(retention.Never); !late.IsNull() {
 		t.Errorf("never is %s", late)
 	}
 }

@@ -51,8 +51,8 @@ func TimelineOutputs(input Timeline) map[string]attr.Value {
 			"reason":   reason,
 			"tier":     types.StringValue(event.Step.Tier()),
 			"segment":  types.Int64Value(event.Segment),
-			"earliest": input.moment(event.Earliest),
-			"latest":   input.moment(event.Latest),
+			"earliest": input.timestamp(event.Earliest),
+			"latest":   input.timestamp(event.Latest),
 		}))
 	}
 
@@ -60,7 +60,7 @@ func TimelineOutputs(input Timeline) map[string]attr.Value {
 	if gone := timeline.FirstMessage; gone.Latest != retention.Never {
 		age := gone.Latest - input.scenario.Start
 		first = types.ObjectValueMust(firstMessageGoneTypes, map[string]attr.Value{
-			"earliest": input.moment(gone.Earliest), "latest": input.moment(gone.Latest),
+			"earliest": input.timestamp(gone.Earliest), "latest": input.timestamp(gone.Latest),
 			"age_ms": types.Int64Value(age), "age": types.StringValue(units.ReadableMs(age)),
 		})
 	}
@@ -91,8 +91,8 @@ func limitValue(limit retention.Limit) types.Int64 {
 	return types.Int64Null()
 }
 
-// moment formats a timestamp. It returns null after the year 9999, which RFC 3339 cannot represent.
-func (i Timeline) moment(ms int64) types.String {
+// timestamp formats a timestamp. It returns null after the year 9999, which RFC 3339 cannot represent.
+func (i Timeline) timestamp(ms int64) types.String {
 	at := time.UnixMilli(ms).In(i.zone)
 	if at.Year() > 9999 {
 		return types.StringNull()

@@ -159,14 +159,14 @@ func TestRealSettings_Limits(t *testing.T) {
 		switch spec.Type {
 		case topicconfig.Int, topicconfig.Long:
 			values = []string{"-3", "-2", "-1", "0", "1", "2147483647", "2147483648", "9223372036854775808"}
-			values = append(values, "abc", "1.0", " 5 ", "", fmt.Sprint(limits.Least-1), fmt.Sprint(limits.Least))
+			values = append(values, "abc", "1.0", " 5 ", "", fmt.Sprint(limits.Min-1), fmt.Sprint(limits.Min))
 		case topicconfig.Double:
 			values = []string{"-0.01", "0", ".5", "5e-1", "1", "1.01", "half", ""}
 		case topicconfig.Bool:
 			values = []string{"true", "False", " TRUE ", "yes", "0", ""}
 		case topicconfig.List, topicconfig.Text:
 			values = []string{"none", "0:1", "0:1, 1:2", "0", "*", "*,0:1"}
-			for _, word := range limits.Words {
+			for _, word := range limits.OneOf {
 				values = append(values, word, strings.ToUpper(word), " "+word+" ")
 				values = append(values, word+",", word+";"+word, word+","+word)
 			}

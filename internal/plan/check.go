@@ -40,8 +40,9 @@ func (c *Cluster) Check(change Change) []problem.Problem {
 	changed[topicconfig.Partitions] = change.changesPartitions()
 
 	found := c.checkTiering(topicconfig.TieredChange{
-		Topic: change.After.Name, Unknown: change.After.Unknown, Changed: changed, MayDelete: consents(change.After),
-		Load: c.loadOf(&change.After), LoadBefore: c.loadOf(change.Before),
+		Topic: change.After.Name, Unknown: change.After.Unknown, Changed: changed,
+		MayDeleteRemote: allowsRemoteDeletion(change.After),
+		Load:            c.loadOf(&change.After), LoadBefore: c.loadOf(change.Before),
 	}, before, c.Result(change))
 	problems = append(problems, explainUnlisted(found, change, c.Result(change))...)
 
@@ -99,18 +100,18 @@ func checkCounts(c *Cluster, change Change) []problem.Problem {
 		return problems
 	}
 
-	has := change.Before.Partitions
-	if partitions < has {
+	current := change.Before.Partitions
+	if partitions < current {
 		return append(problems, problem.Errorf("partitions", "Partition count cannot be decreased",
 			"Topic %q has %s, and Kafka cannot remove partitions. Set partitions to %d or more.\n"+
 				"To recreate the topic with fewer partitions and lose all its records, taint it (-replace fails with "+
-				"this error):\n  terraform taint ADDRESS", name, units.Count(has, "partition"), has))
+				"this error):\n  terraform taint ADDRESS", name, units.Count(current, "partition"), current))
 	}
 
 	return append(problems, problem.Warnf("partitions", "Adding partitions can break ordering by key",
 		"Topic %q grows from %d to %d partitions. Producers usually derive the partition from the key and the "+
 			"partition count, so new records can go to a different partition than older records with the same key.",
-		name, has, partitions))
+		name, current, partitions))
 }
 
 // checkMinInSyncReplicas warns if min.insync.replicas exceeds the replication factor. Kafka 3.7 and later cap it
@@ -123,9 +124,9 @@ func checkMinInSyncReplicas(c *Cluster, change Change) []problem.Problem {
 	}
 
 	after, replicas := c.Result(change), change.After.ReplicationFactor
-	least, err := after.Settings.Integer(key)
-	_, own := after.Own[key]
-	if err != nil || replicas == 0 || least <= replicas || !own && c.Tiering.Version.AtLeast(3, 7) {
+	minimum, err := after.Settings.Integer(key)
+	_, isOverride := after.Own[key]
+	if err != nil || replicas == 0 || minimum <= replicas || !isOverride && c.Tiering.Version.AtLeast(3, 7) {
 		return nil
 	}
 
@@ -135,8 +136,8 @@ func checkMinInSyncReplicas(c *Cluster, change Change) []problem.Problem {
 		change.After.Name, key, replicas)}
 }
 
-// service returns the restrictions and the display name of a hosted service, or nil if it has no restrictions.
-func service(platform reservation.Platform) (rules *topicconfig.Rules, name string) {
+// serviceRules returns the restrictions and the display name of a hosted service, or nil if it has no restrictions.
+func serviceRules(platform reservation.Platform) (rules *topicconfig.Rules, name string) {
 	switch platform {
 	case reservation.EventStreams:
 		return &eventStreams, "IBM Event Streams"
@@ -159,7 +160,7 @@ var (
 // checkService checks a change against the service's documented restrictions. It only warns, because the documentation
 // may be out of date.
 func checkService(c *Cluster, change Change) []problem.Problem {
-	rules, service := service(c.Platform)
+	rules, service := serviceRules(c.Platform)
 	if rules == nil {
 		return nil
 	}
@@ -192,8 +193,8 @@ func checkService(c *Cluster, change Change) []problem.Problem {
 	return problems
 }
 
-// dropped maps the topic settings that Kafka 4.0 removed to their fix (KIP-937, KIP-724).
-var dropped = map[string]string{
+// removedSettings maps the topic settings that Kafka 4.0 removed to their fix (KIP-937, KIP-724).
+var removedSettings = map[string]string{
 	"message.timestamp.difference.max.ms": "Set message.timestamp.before.max.ms and message.timestamp.after.max.ms " +
 		"instead.",
 	"message.format.version":        "Remove the setting: there is now only one message format.",
@@ -202,7 +203,7 @@ var dropped = map[string]string{
 
 // checkDeclared rejects settings that the cluster does not list.
 func checkDeclared(c *Cluster, change Change) []problem.Problem {
-	if rules, _ := service(c.Platform); rules != nil || len(c.Declared) == 0 {
+	if rules, _ := serviceRules(c.Platform); rules != nil || len(c.Declared) == 0 {
 		return nil // hosted services are checked against their documented settings
 	}
 
@@ -219,8 +220,8 @@ func checkDeclared(c *Cluster, change Change) []problem.Problem {
 		name, value := change.After.Name, change.Settings.Set[key]
 		_, known := topicconfig.SpecOf(key)
 		reason := "is not a Kafka topic setting." + suggestSetting(c, key, value)
-		if instead := dropped[key]; instead != "" {
-			reason = "was removed in Kafka 4.0. " + instead
+		if fix := removedSettings[key]; fix != "" {
+			reason = "was removed in Kafka 4.0. " + fix
 		} else if known {
 			reason = "this cluster's Kafka version does not support. Remove the setting."
 		}
@@ -233,8 +234,8 @@ func checkDeclared(c *Cluster, change Change) []problem.Problem {
 
 // suggestSetting suggests a replacement for an unknown setting.
 func suggestSetting(c *Cluster, key, value string) string {
-	if right, translated, ok := topicconfig.TopicKey(key, value); ok {
-		return fmt.Sprintf(" It is a broker setting. The topic-level equivalent is:\n  %q = %q", right, translated)
+	if topicKey, translated, ok := topicconfig.TopicKey(key, value); ok {
+		return fmt.Sprintf(" It is a broker setting. The topic-level equivalent is:\n  %q = %q", topicKey, translated)
 	}
 	if nearest := topicconfig.Nearest(key, slices.Sorted(maps.Keys(c.Declared))); nearest != "" {
 		return fmt.Sprintf(" Did you mean %q?", nearest)

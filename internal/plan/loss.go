@@ -31,12 +31,12 @@ type Loss struct {
 	live, after State
 	causes      []string // the settings that are responsible
 
-	ms, bytes      retention.Limit // the limits that get tighter
-	compacts       bool            // compaction is enabled
-	compactsSooner bool
-	untiers        bool // the remote tier is deleted
-	deletesTopic   bool
-	gaps           bool // the topic is already compacted, so offsets do not count its records
+	ms, bytes       retention.Limit // the limits that get tighter
+	compacts        bool            // compaction is enabled
+	compactsSooner  bool
+	disablesTiering bool // the remote tier is deleted
+	deletesTopic    bool
+	gaps            bool // the topic is already compacted, so offsets do not count its records
 }
 
 // Loss compares an existing topic with its planned state. It returns false if every record stays as long as before.
@@ -59,11 +59,11 @@ func (c *Cluster) Loss(name string, after State) (Loss, bool) {
 
 	l := Loss{
 		topic: name, live: live, after: after, gaps: oldPolicy.Compact,
-		ms:             tighter(oldRules.RetentionMs, newRules.RetentionMs),
-		bytes:          tighter(oldRules.RetentionBytes, newRules.RetentionBytes),
-		compacts:       newPolicy.Compact && !oldPolicy.Compact,
-		compactsSooner: lowersLag(minCompactionLagMs) || lowersLag(deleteRetentionMs),
-		untiers:        live.Settings.IsTiered() && !after.Settings.IsTiered(),
+		ms:              tighter(oldRules.RetentionMs, newRules.RetentionMs),
+		bytes:           tighter(oldRules.RetentionBytes, newRules.RetentionBytes),
+		compacts:        newPolicy.Compact && !oldPolicy.Compact,
+		compactsSooner:  lowersLag(minCompactionLagMs) || lowersLag(deleteRetentionMs),
+		disablesTiering: live.Settings.IsTiered() && !after.Settings.IsTiered(),
 	}
 
 	startsRetention := (l.byTime() || l.bySize()) && !oldPolicy.Delete
@@ -74,7 +74,7 @@ func (c *Cluster) Loss(name string, after State) (Loss, bool) {
 		minCompactionLagMs:         lowersLag(minCompactionLagMs),
 		deleteRetentionMs:          lowersLag(deleteRetentionMs),
 		// The remote tier applies retention even with an empty cleanup.policy.
-		topicconfig.RemoteStorageEnable: l.untiers || startsRetention && !newPolicy.Delete,
+		topicconfig.RemoteStorageEnable: l.disablesTiering || startsRetention && !newPolicy.Delete,
 	}
 	l.causes = slices.DeleteFunc(LossSettings(), func(key string) bool {
 		return !responsible[key] || topicconfig.Equal(key, live.Settings[key], after.Settings[key])
@@ -109,7 +109,7 @@ func (l Loss) AgeMs() int64 {
 // needConsent omits the disabling of tiered storage, whose consent is delete_remote_data_on_disable.
 func (l Loss) needConsent() []string {
 	return slices.DeleteFunc(slices.Clone(l.causes), func(key string) bool {
-		return key == topicconfig.RemoteStorageEnable && l.untiers
+		return key == topicconfig.RemoteStorageEnable && l.disablesTiering
 	})
 }
 

@@ -80,7 +80,7 @@ func (l Loss) lostUpTo(id int32, e Evidence) int64 {
 	if l.byTime() {
 		offset = max(offset, at.Recent)
 	}
-	if l.untiers {
+	if l.disablesTiering {
 		offset = max(offset, at.LocalStart)
 	}
 

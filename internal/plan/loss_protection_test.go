@@ -16,7 +16,7 @@ import (
 )
 
 func changeOf(c *plan.Cluster, name string, partitions int64, after string) plan.Change {
-	return c.Diff(c.Held(name, func(string) bool { return true }), asked(name, partitions, 2, settingsOf(after)))
+	return c.Diff(c.Held(name, func(string) bool { return true }), topicConfig(name, partitions, 2, settingsOf(after)))
 }
 
 func lossOf(before, after string) plan.Loss {

@@ -28,21 +28,21 @@ type Evidence struct {
 // AffectsRecords reports whether the topic may have records today that the loss deletes.
 func (l Loss) AffectsRecords(e Evidence) bool {
 	stored, lost := l.measure(e.Stored, e.Offsets)
-	return !stored.none() && (l.deletesTopic || len(l.effects(lost)) > 0)
+	return !stored.isEmpty() && (l.deletesTopic || len(l.effects(lost)) > 0)
 }
 
 func (l Loss) effects(lost volume) []string {
 	var effects []string
 	switch {
-	case l.gaps && l.byTime() && lost.none():
+	case l.gaps && l.byTime() && lost.isEmpty():
 		effects = append(effects, "deletes records older than "+units.ReadableMs(l.AgeMs()))
 	case l.gaps && l.byTime():
 		effects = append(
 			effects,
 			"deletes records older than "+units.ReadableMs(l.AgeMs())+" or beyond retention.bytes",
 		)
-	case !lost.none():
-		effects = append(effects, lost.deleted())
+	case !lost.isEmpty():
+		effects = append(effects, lost.describeDeleted())
 	}
 
 	if l.compacts {
@@ -93,14 +93,14 @@ func (l Loss) describe(e Evidence) string {
 	}
 
 	stored, lost := l.measure(e.Stored, e.Offsets)
-	return fmt.Sprintf("Topic %q %s. With %s, Kafka %s.\n%s%s", l.topic, stored.held(), l.describeCauses(),
+	return fmt.Sprintf("Topic %q %s. With %s, Kafka %s.\n%s%s", l.topic, stored.describeStored(), l.describeCauses(),
 		strings.Join(l.effects(lost), ", and "), l.describeConsumers(e), l.howToKeep())
 }
 
 func (l Loss) warnDeletion(e Evidence) []problem.Problem {
 	stored, _ := l.measure(e.Stored, e.Offsets)
-	title, content := "Topic with data will be deleted", stored.held()
-	if stored.none() {
+	title, content := "Topic with data will be deleted", stored.describeStored()
+	if stored.isEmpty() {
 		if len(l.affectedGroups(e)) == 0 {
 			return nil
 		}
@@ -121,7 +121,7 @@ func (l Loss) describeCauses() string {
 }
 
 func (l Loss) howToKeep() string {
-	if l.untiers {
+	if l.disablesTiering {
 		return "To stop copying and keep the data until it expires, keep tiered storage enabled, remove the local " +
 			`retention and set "remote.log.copy.disable" = "true".`
 	}

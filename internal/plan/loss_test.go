@@ -128,7 +128,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 			stored.Partitions = map[int32]int64{0: tt.bytes, 1: 0}
 		}
 
-		held, planned := asked("t", 1, 2, settingsOf(tt.before)), asked("t", 1, 2, settingsOf(tt.after))
+		held, planned := topicConfig("t", 1, 2, settingsOf(tt.before)), topicConfig("t", 1, 2, settingsOf(tt.after))
 		got := ""
 		if loss, loses := c.Loss("t", c.Result(c.Diff(&held, planned))); loses {
 			for _, found := range loss.Warn(plan.Evidence{Stored: stored, Offsets: tt.offsets}) {

@@ -17,9 +17,9 @@ type volume struct {
 	records int64
 }
 
-func (v volume) none() bool { return v.records == 0 || v.bytes != nil && v.bytes.Sign() <= 0 }
+func (v volume) isEmpty() bool { return v.records == 0 || v.bytes != nil && v.bytes.Sign() <= 0 }
 
-func (v volume) held() string {
+func (v volume) describeStored() string {
 	switch {
 	case v.bytes != nil:
 		return "stores " + v.readable()
@@ -29,7 +29,7 @@ func (v volume) held() string {
 	return "may store data"
 }
 
-func (v volume) deleted() string {
+func (v volume) describeDeleted() string {
 	switch {
 	case v.bytes != nil:
 		return "deletes up to " + v.readable() + " of it"
@@ -59,8 +59,8 @@ func (v volume) plus(other volume) volume {
 
 // measure returns how much the topic stores and how much it loses. offsets is indexed by partition, and is empty if
 // unknown.
-func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) (holds, lost volume) {
-	holds, lost = volume{bytes: new(big.Rat)}, volume{bytes: new(big.Rat)}
+func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) (total, lost volume) {
+	total, lost = volume{bytes: new(big.Rat)}, volume{bytes: new(big.Rat)}
 	var bytes, records int64 // on the brokers
 	for id, at := range offsets {
 		bytes, records = bytes+stored.Partitions[int32(id)], records+at.End-at.LocalStart
@@ -80,48 +80,49 @@ func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) 
 		if int(id) < len(offsets) {
 			at = &offsets[id]
 		}
-		has, loses := l.partition(size, record, at)
-		holds, lost = holds.plus(has), lost.plus(loses)
+		current, loses := l.measurePartition(size, record, at)
+		total, lost = total.plus(current), lost.plus(loses)
 	}
 
-	return holds, lost
+	return total, lost
 }
 
-// partition measures one partition, assuming records of equal size. size is its size on a broker. record is the topic's
+// measurePartition measures one partition, assuming records of equal size. size is its size on a broker. record is the
+// topic's
 // average record size, which is used if all data is in the remote tier. Unknown arguments are nil.
-func (l Loss) partition(size, record *big.Rat, at *measurement.Offsets) (holds, lost volume) {
+func (l Loss) measurePartition(size, record *big.Rat, at *measurement.Offsets) (total, lost volume) {
 	aged := l.byTime() && !l.gaps
-	most, sized := l.bytes.Bounded()
-	holds, lost = volume{size, -1}, volume{nil, -1}
+	limit, sized := l.bytes.Bounded()
+	total, lost = volume{size, -1}, volume{nil, -1}
 	switch {
 	case at != nil:
 		all, local, gone := at.End-at.Start, at.End-at.LocalStart, int64(0)
 		if aged {
 			gone = max(gone, at.Recent-at.Start)
 		}
-		if l.untiers {
+		if l.disablesTiering {
 			gone = max(gone, at.LocalStart-at.Start)
 		}
 		if size != nil && local == 0 {
 			size, local = record, 1
 		}
-		holds = volume{scale(size, big.NewRat(all, max(local, 1))), all}
-		lost.bytes = scale(holds.bytes, big.NewRat(gone, max(all, 1)))
+		total = volume{scale(size, big.NewRat(all, max(local, 1))), all}
+		lost.bytes = scale(total.bytes, big.NewRat(gone, max(all, 1)))
 		if !sized || gone == all {
 			lost.records = gone
 		}
 	case l.live.Settings.IsTiered():
-		holds.bytes = nil // there may be more in the remote tier
+		total.bytes = nil // there may be more in the remote tier
 	case !aged && size != nil:
 		lost.bytes = new(big.Rat)
 	}
 
 	if sized && lost.bytes != nil {
-		if over := new(big.Rat).Sub(holds.bytes, big.NewRat(most, 1)); over.Cmp(lost.bytes) > 0 {
+		if over := new(big.Rat).Sub(total.bytes, big.NewRat(limit, 1)); over.Cmp(lost.bytes) > 0 {
 			lost.bytes = over
 		}
 	}
-	return holds, lost
+	return total, lost
 }
 
 // scale multiplies a size that may be unknown.

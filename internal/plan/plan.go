@@ -86,43 +86,44 @@ type Change struct {
 
 // Complete fills in an omitted partition count and replication factor from the existing topic, or from the cluster's
 // defaults for a new one.
-func (c *Cluster) Complete(before *Topic, asked Topic) Topic {
-	has := c.NewTopic
+func (c *Cluster) Complete(before *Topic, configured Topic) Topic {
+	current := c.NewTopic
 	if before != nil {
 		live := c.Topics[before.Name]
-		has.Partitions = cmp.Or(before.Partitions, live.Partitions)
-		has.ReplicationFactor = cmp.Or(before.ReplicationFactor, live.ReplicationFactor)
+		current.Partitions = cmp.Or(before.Partitions, live.Partitions)
+		current.ReplicationFactor = cmp.Or(before.ReplicationFactor, live.ReplicationFactor)
 	}
 
-	unknown := maps.Clone(asked.Unknown)
-	complete := func(name string, asked, has int64) int64 {
-		if count := cmp.Or(asked, has); count != 0 && !unknown[name] {
+	unknown := maps.Clone(configured.Unknown)
+	complete := func(name string, configured, current int64) int64 {
+		if count := cmp.Or(configured, current); count != 0 && !unknown[name] {
 			return count
 		}
 		unknown[name] = true
 		return 0
 	}
 
-	asked.Partitions = complete("partitions", asked.Partitions, has.Partitions)
-	asked.ReplicationFactor = complete("replication_factor", asked.ReplicationFactor, has.ReplicationFactor)
-	asked.Unknown = unknown
-	return asked
+	configured.Partitions = complete("partitions", configured.Partitions, current.Partitions)
+	configured.ReplicationFactor = complete("replication_factor",
+		configured.ReplicationFactor, current.ReplicationFactor)
+	configured.Unknown = unknown
+	return configured
 }
 
 // Diff returns the change from before to after. It ignores equivalent spellings of a value.
 func (c *Cluster) Diff(before *Topic, after Topic) Change {
-	held, live := topicconfig.Settings{}, State{}
+	prior, live := topicconfig.Settings{}, State{}
 	if before != nil {
-		held, live = before.Settings, c.Topics[before.Name]
+		prior, live = before.Settings, c.Topics[before.Name]
 		filled := *before
 		filled.ReplicationFactor = cmp.Or(before.ReplicationFactor, live.ReplicationFactor) // it may have been -1
 		before = &filled
 	}
 
-	settings := topicconfig.Diff(held, after.Settings)
-	releases := releasesTiers(held, after)
+	settings := topicconfig.Diff(prior, after.Settings)
+	stopsManaging := stopsManagingTiering(prior, after)
 	settings.Remove = slices.DeleteFunc(settings.Remove, func(key string) bool {
-		return after.Unknown["config"] || after.Unknown[key] || releases && isTierKey(key)
+		return after.Unknown["config"] || after.Unknown[key] || stopsManaging && isTieredStorageKey(key)
 	})
 	return Change{Before: before, After: after, Settings: c.withConsent(live, settings, after.MayDeleteRemote)}
 }
@@ -159,9 +160,12 @@ func (c Change) changesReplicas() bool {
 // Held returns an existing topic as it would appear in the Terraform state, with only the managed overrides.
 func (c *Cluster) Held(name string, managed func(key string) bool) *Topic {
 	live := c.Topics[name]
-	own := maps.Clone(live.Own)
-	maps.DeleteFunc(own, func(key, _ string) bool { return !managed(key) })
-	return &Topic{Name: name, Partitions: live.Partitions, ReplicationFactor: live.ReplicationFactor, Settings: own}
+	isOverride := maps.Clone(live.Own)
+	maps.DeleteFunc(isOverride, func(key, _ string) bool { return !managed(key) })
+	return &Topic{
+		Name: name, Partitions: live.Partitions, ReplicationFactor: live.ReplicationFactor,
+		Settings: isOverride,
+	}
 }
 
 // Result returns the topic after a change. Planned values take precedence over existing overrides, and those over the
@@ -201,7 +205,7 @@ func (c *Cluster) Counts(name string) bool {
 
 // Reserve computes a topic's reservation on the cluster's platform.
 func (c *Cluster) Reserve(topic State) (reservation.Reservation, error) {
-	reserved, err := reservation.Of(c.Platform, topic.counted())
+	reserved, err := reservation.Of(c.Platform, topic.reservationInput())
 	if err != nil {
 		return reserved, fmt.Errorf("computing the reservation: %w", err)
 	}
@@ -215,14 +219,14 @@ func (c *Cluster) FitRetention(topic State, fits func(key string, bytes int64) b
 		topic.Settings = topicconfig.Settings{topicconfig.LocalRetentionBytes: "0"}.Over(topic.Settings)
 	}
 
-	key, bytes, ok := reservation.FitRetention(c.Platform, topic.counted(), fits)
-	if rules, _ := service(c.Platform); ok && rules != nil {
+	key, bytes, ok := reservation.FitRetention(c.Platform, topic.reservationInput(), fits)
+	if rules, _ := serviceRules(c.Platform); ok && rules != nil {
 		bytes, ok = rules.Fit(key, bytes)
 	}
 	return key, bytes, ok
 }
 
-func (s State) counted() reservation.Topic {
+func (s State) reservationInput() reservation.Topic {
 	// Metadata lists no replicas for a leaderless partition, but it has at least one.
 	return reservation.Topic{
 		Partitions:        s.Partitions,

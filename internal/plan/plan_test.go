@@ -40,8 +40,8 @@ func cluster(topics map[string]topicconfig.Settings) *plan.Cluster {
 	return c
 }
 
-// asked returns a configuration without unknown values.
-func asked(name string, partitions, replicas int64, settings topicconfig.Settings) plan.Topic {
+// topicConfig returns a configuration without unknown values.
+func topicConfig(name string, partitions, replicas int64, settings topicconfig.Settings) plan.Topic {
 	return plan.Topic{
 		Name:              name,
 		Partitions:        partitions,
@@ -54,18 +54,18 @@ func asked(name string, partitions, replicas int64, settings topicconfig.Setting
 func TestComplete_OmittedCountsCauseNoChange(t *testing.T) {
 	t.Parallel()
 	c := cluster(map[string]topicconfig.Settings{"t": {}})
-	if got := c.Complete(nil, asked("new", 0, 0, nil)); got.Partitions != 1 || got.ReplicationFactor != 2 {
+	if got := c.Complete(nil, topicConfig("new", 0, 0, nil)); got.Partitions != 1 || got.ReplicationFactor != 2 {
 		t.Errorf("a new topic gets the cluster's defaults: %+v", got)
 	}
 
-	before := asked("t", 3, 0, nil) // replication_factor = -1 stays in the state as it was written
-	after := c.Complete(&before, asked("t", 0, 0, nil))
+	before := topicConfig("t", 3, 0, nil) // replication_factor = -1 stays in the state as it was written
+	after := c.Complete(&before, topicConfig("t", 0, 0, nil))
 	if change := c.Diff(&before, after); !change.Empty() || after.Partitions != 3 || after.ReplicationFactor != 2 {
 		t.Errorf("an existing topic must keep its counts: %+v", after)
 	}
 
 	c.NewTopic.Partitions = 0
-	if got := c.Complete(nil, asked("new", 0, 0, nil)); !got.Unknown["partitions"] {
+	if got := c.Complete(nil, topicConfig("new", 0, 0, nil)); !got.Unknown["partitions"] {
 		t.Error("an unreadable default must be unknown")
 	}
 }
@@ -75,17 +75,17 @@ func TestDiff_DisablesTieredStorageOnlyExplicitly(t *testing.T) {
 	t.Parallel()
 	tiered := topicconfig.Settings{"remote.storage.enable": "true", "local.retention.ms": "5", "flush.ms": "1"}
 	c := cluster(map[string]topicconfig.Settings{"t": tiered})
-	before := asked("t", 3, 2, tiered)
-	change := c.Diff(&before, asked("t", 3, 2, nil))
+	before := topicConfig("t", 3, 2, tiered)
+	change := c.Diff(&before, topicConfig("t", 3, 2, nil))
 	if diff := cmp.Diff([]string{"flush.ms"}, change.Settings.Remove); diff != "" {
 		t.Error(diff)
 	}
 
-	if c.Diff(&before, asked("t", 3, 2, topicconfig.Settings{"flush.ms": "1"})).Empty() {
+	if c.Diff(&before, topicConfig("t", 3, 2, topicconfig.Settings{"flush.ms": "1"})).Empty() {
 		t.Error("the change is empty, so there is no warning that tiered storage stays enabled")
 	}
 
-	off := asked("t", 3, 2, topicconfig.Settings{"remote.storage.enable": "false"})
+	off := topicConfig("t", 3, 2, topicconfig.Settings{"remote.storage.enable": "false"})
 	off.MayDeleteRemote = true
 	want := topicconfig.Settings{"remote.storage.enable": "false", "remote.log.delete.on.disable": "true"}
 	if diff := cmp.Diff(want, c.Diff(&before, off).Settings.Set); diff != "" {
@@ -102,8 +102,9 @@ func TestDiff_DisablesTieredStorageOnlyExplicitly(t *testing.T) {
 func TestDiff_FromDefaultReplicationFactor(t *testing.T) {
 	t.Parallel()
 	c := cluster(map[string]topicconfig.Settings{"t": nil})
-	before := asked("t", 3, 0, nil)
-	if steps := c.Diff(&before, asked("t", 3, 3, nil)).Steps(); len(steps) != 1 || steps[0].ReplicationFactor != 3 {
+	before := topicConfig("t", 3, 0, nil)
+	if steps := c.Diff(&before, topicConfig("t", 3, 3, nil)).Steps(); len(steps) != 1 ||
+		steps[0].ReplicationFactor != 3 {
 		t.Errorf("from 2 replicas to 3: %+v", steps)
 	}
 }
@@ -114,7 +115,7 @@ func TestSteps_NeverReserveMoreThanBeforeOrAfter(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		draw := func(name string) plan.Topic {
-			return asked("t", 3, rapid.Int64Range(1, 3).Draw(t, name+" replicas"), topicconfig.Settings{
+			return topicConfig("t", 3, rapid.Int64Range(1, 3).Draw(t, name+" replicas"), topicconfig.Settings{
 				"retention.bytes":     fmt.Sprint(rapid.Int64Range(0, 9).Draw(t, name+" retention") * gib),
 				"min.insync.replicas": "1",
 			})
@@ -165,7 +166,7 @@ func TestCheck_AllowsNewTopicDuringBrokerRestart(t *testing.T) {
 	t.Parallel()
 	c := cluster(nil)
 	c.BrokerIDs = []int64{1, 2}
-	if problems := c.Check(c.Diff(nil, asked("new", 1, 3, nil))); problems != nil {
+	if problems := c.Check(c.Diff(nil, topicConfig("new", 1, 3, nil))); problems != nil {
 		t.Errorf("refused: %+v", problems)
 	}
 }
@@ -197,7 +198,7 @@ func TestCheck_ServiceRestrictionsOnlyWarn(t *testing.T) {
 		c := cluster(nil)
 		c.Platform = test.platform
 		setting, value, _ := strings.Cut(test.setting, "=")
-		topic := asked(test.name, 1, test.replicas, topicconfig.Settings{setting: value})
+		topic := topicConfig(test.name, 1, test.replicas, topicconfig.Settings{setting: value})
 		problems := c.Check(c.Diff(nil, topic))
 		if len(problems) > 0 && problems[0].Severity == problem.Advice {
 			problems = nil
@@ -219,8 +220,8 @@ func TestCheck_MSKDisablePolicy(t *testing.T) {
 	for policy, warns := range map[string]bool{"Delete": true, "None": false} {
 		c := cluster(map[string]topicconfig.Settings{"t": {"remote.log.msk.disable.policy": policy}})
 		c.Platform = reservation.MSK
-		before := asked("t", 3, 2, nil)
-		after := asked("t", 3, 2, topicconfig.Settings{"remote.storage.enable": "true"})
+		before := topicConfig("t", 3, 2, nil)
+		after := topicConfig("t", 3, 2, topicconfig.Settings{"remote.storage.enable": "true"})
 		stays := func(p problem.Problem) bool { return p.Title == "Tiered storage cannot be re-enabled on Amazon MSK" }
 		if problems := c.Check(c.Diff(&before, after)); slices.ContainsFunc(problems, stays) != warns {
 			t.Errorf("%s: %+v", policy, problems)
@@ -245,7 +246,7 @@ func TestCheck_InSyncReplicas(t *testing.T) {
 		if test.own != "" {
 			settings["min.insync.replicas"] = test.own
 		}
-		if problems := c.Check(c.Diff(nil, asked("new", 1, 2, settings))); len(problems) > 0 != test.warns {
+		if problems := c.Check(c.Diff(nil, topicConfig("new", 1, 2, settings))); len(problems) > 0 != test.warns {
 			t.Errorf("%+v: %+v", test, problems)
 		}
 	}

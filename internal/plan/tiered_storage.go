@@ -28,11 +28,11 @@ type Tiers struct {
 // DiffTiers returns the change from a topic's prior tiered storage settings to the configured ones.
 func (c *Cluster) DiffTiers(
 	live State,
-	held, asked topicconfig.Settings,
+	prior, configured topicconfig.Settings,
 	unknown map[string]bool,
 	mayDeleteRemote bool,
 ) Tiers {
-	settings := topicconfig.Diff(held, asked)
+	settings := topicconfig.Diff(prior, configured)
 	settings.Remove = slices.DeleteFunc(settings.Remove, func(key string) bool { return unknown[key] })
 	return Tiers{
 		Settings:        c.withConsent(live, settings, mayDeleteRemote),
@@ -82,21 +82,21 @@ func (c *Cluster) CheckTiers(name string, live State, topic *Change, tiers Tiers
 	}
 
 	return c.checkTiering(topicconfig.TieredChange{
-		Topic: name, Unknown: unknown, Changed: keysOf(tiers.Settings), MayDelete: tiers.MayDeleteRemote,
+		Topic: name, Unknown: unknown, Changed: keysOf(tiers.Settings), MayDeleteRemote: tiers.MayDeleteRemote,
 	}, before, c.With(now, tiers.Settings))
 }
 
 // checkTiering completes a change with the topic's states and the cluster's properties, and validates it.
 func (c *Cluster) checkTiering(change topicconfig.TieredChange, before, after State) []problem.Problem {
 	change.Before, change.After = before.Settings, after.Settings
-	change.Own = keysOf(topicconfig.Change{Set: after.Own})
-	change.OwnBefore = keysOf(topicconfig.Change{Set: before.Own})
+	change.Overridden = keysOf(topicconfig.Change{Set: after.Own})
+	change.OverriddenBefore = keysOf(topicconfig.Change{Set: before.Own})
 
 	// The other value, "None", is the default of tiered clusters (MSK Developer Guide, default configuration).
 	change.WasDisabled = before.Own[topicconfig.MSKDisablePolicy] == "Delete"
 	tiering := c.Tiering
 	tiering.Login, tiering.MSK = c.Login, c.Platform == reservation.MSK
-	tiering.Service, _ = service(c.Platform)
+	tiering.Service, _ = serviceRules(c.Platform)
 	return append(checkInternalTiering(c, change, after), tiering.Check(change)...)
 }
 
@@ -112,16 +112,17 @@ func keysOf(change topicconfig.Change) map[string]bool {
 	return keys
 }
 
-// isTierKey reports whether a setting belongs to tiered storage. A topic resource manages these settings only while its
+// isTieredStorageKey reports whether a setting belongs to tiered storage. A topic resource manages these settings only
+// while its
 // config lists remote.storage.enable. Removing that key leaves them unchanged, because disabling tiered storage would
 // delete the remote data.
-func isTierKey(key string) bool {
+func isTieredStorageKey(key string) bool {
 	return slices.Contains(topicconfig.TieredKeys(), key) || slices.Contains(topicconfig.DeleteOnDisableKeys(), key)
 }
 
-// releasesTiers reports whether remote.storage.enable is removed from a topic's config.
-func releasesTiers(held topicconfig.Settings, after Topic) bool {
-	_, managed := held[topicconfig.RemoteStorageEnable]
+// stopsManagingTiering reports whether remote.storage.enable is removed from a topic's config.
+func stopsManagingTiering(prior topicconfig.Settings, after Topic) bool {
+	_, managed := prior[topicconfig.RemoteStorageEnable]
 	_, manages := after.Settings[topicconfig.RemoteStorageEnable]
 	return managed && !manages && !after.Unknown[topicconfig.RemoteStorageEnable]
 }
@@ -129,7 +130,7 @@ func releasesTiers(held topicconfig.Settings, after Topic) bool {
 // leavesTiered reports whether tiered storage stays enabled although it is removed from config, which may surprise the
 // user.
 func (c Change) leavesTiered() bool {
-	return c.Before != nil && releasesTiers(c.Before.Settings, c.After) &&
+	return c.Before != nil && stopsManagingTiering(c.Before.Settings, c.After) &&
 		c.Before.Settings.IsTiered()
 }
 
@@ -140,8 +141,8 @@ func (c Change) leavesTiered() bool {
 func (c *Cluster) withConsent(live State, change topicconfig.Change, mayDeleteRemote bool) topicconfig.Change {
 	enable := change.Set[topicconfig.RemoteStorageEnable]
 	if topicconfig.Equal(topicconfig.RemoteStorageEnable, enable, "true") {
-		_, has := live.Own[topicconfig.RemoteLogDeleteOnDisable]
-		if _, written := change.Set[topicconfig.RemoteLogDeleteOnDisable]; has && !written {
+		_, current := live.Own[topicconfig.RemoteLogDeleteOnDisable]
+		if _, isSet := change.Set[topicconfig.RemoteLogDeleteOnDisable]; current && !isSet {
 			change.Remove = append(change.Remove, topicconfig.RemoteLogDeleteOnDisable)
 		}
 		return change
@@ -160,11 +161,12 @@ func (c *Cluster) withConsent(live State, change topicconfig.Change, mayDeleteRe
 	return change
 }
 
-// consents reports whether a configuration allows deleting remote data, through the attribute or the platform's flag.
+// allowsRemoteDeletion reports whether a configuration allows deleting remote data, through the attribute or the
+// platform's flag.
 // The flag takes precedence, because it is what the cluster receives.
-func consents(topic Topic) bool {
-	flag, written := topic.Settings[topicconfig.RemoteLogDeleteOnDisable]
+func allowsRemoteDeletion(topic Topic) bool {
+	flag, isSet := topic.Settings[topicconfig.RemoteLogDeleteOnDisable]
 	policy := topic.Settings[topicconfig.MSKDisablePolicy]
 	return topicconfig.Equal(topicconfig.MSKDisablePolicy, policy, "Delete") ||
-		topicconfig.Equal(topicconfig.RemoteLogDeleteOnDisable, flag, "true") || !written && topic.MayDeleteRemote
+		topicconfig.Equal(topicconfig.RemoteLogDeleteOnDisable, flag, "true") || !isSet && topic.MayDeleteRemote
 }

@@ -17,18 +17,20 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 )
 
-// offer describes the provider's public interface by path, such as `resource.kafkastorage_topic.partitions`. `*` stands
+// contract describes the provider's public interface by path, such as `resource.kafkastorage_topic.partitions`. `*`
+// stands
 // for the elements of a list or map. Each path has traits: its type, its schema flags, and the defaults and environment
 // variables in its description.
-type offer map[string][]string
+type contract map[string][]string
 
-// burdens are the traits that break configurations when they are added. All others break them when they are removed.
-var burdens = []string{"required", "sensitive", "write-only"}
+// restrictions are the traits that break configurations when they are added. All others break them when they are
+// removed.
+var restrictions = []string{"required", "sensitive", "write-only"}
 
 // The schemas must stay compatible with every release in testdata/releases.
 func TestContract_IsBackwardCompatible(t *testing.T) {
 	t.Parallel()
-	now := offered(t)
+	now := currentContract(t)
 	for _, folder := range glob("internal/provider/testdata/releases/*") {
 		file := filepath.Join(folder, "offer.txt")
 		if os.Getenv("WRITE_RELEASE") == filepath.Base(folder) {
@@ -37,13 +39,13 @@ func TestContract_IsBackwardCompatible(t *testing.T) {
 			}
 		}
 
-		before := offer{}
+		before := contract{}
 		for line := range strings.Lines(readText(file)) {
-			words := strings.Fields(line)
-			before[words[0]] = words[1:]
+			traits := strings.Fields(line)
+			before[traits[0]] = traits[1:]
 		}
 
-		for _, broken := range now.breaks(before) {
+		for _, broken := range now.breakingChanges(before) {
 			t.Errorf("since %s, %s", filepath.Base(folder), broken)
 		}
 	}
@@ -51,9 +53,9 @@ func TestContract_IsBackwardCompatible(t *testing.T) {
 
 func TestContract_DetectsOnlyBreakingChanges(t *testing.T) {
 	t.Parallel()
-	before := offer{"r": nil, "r.a": {"string", "argument", "`KAFKA_A`"}}
+	before := contract{"r": nil, "r.a": {"string", "argument", "`KAFKA_A`"}}
 	for _, test := range []struct {
-		path, words, want string
+		path, traits, want string
 	}{
 		{"r.a", "string argument computed `KAFKA_A` `KAFKA_B`", "[]"},
 		{"r.b", "string argument", "[]"},
@@ -64,34 +66,34 @@ func TestContract_DetectsOnlyBreakingChanges(t *testing.T) {
 		{"r.a", "number argument", "[r.a is no longer `KAFKA_A` r.a is no longer string]"},
 	} {
 		now := maps.Clone(before)
-		now[test.path] = strings.Fields(test.words)
-		if got := fmt.Sprint(now.breaks(before)); got != test.want {
-			t.Errorf("%s %s: %s, want %s", test.path, test.words, got, test.want)
+		now[test.path] = strings.Fields(test.traits)
+		if got := fmt.Sprint(now.breakingChanges(before)); got != test.want {
+			t.Errorf("%s %s: %s, want %s", test.path, test.traits, got, test.want)
 		}
 	}
 }
 
-// breaks returns the incompatibilities with an earlier contract.
-func (o offer) breaks(before offer) (broken []string) {
-	for path, words := range before {
+// breakingChanges returns the incompatibilities with an earlier contract.
+func (o contract) breakingChanges(before contract) (broken []string) {
+	for path, traits := range before {
 		if _, there := o[path]; !there {
 			broken = append(broken, path+" is gone")
 			continue
 		}
-		for _, word := range words {
-			if !slices.Contains(o[path], word) && !slices.Contains(burdens, word) {
-				broken = append(broken, path+" is no longer "+word)
+		for _, trait := range traits {
+			if !slices.Contains(o[path], trait) && !slices.Contains(restrictions, trait) {
+				broken = append(broken, path+" is no longer "+trait)
 			}
 		}
 	}
 
-	for path, words := range o {
+	for path, traits := range o {
 		_, known := before[path]
 		_, parentKnown := before[path[:max(0, strings.LastIndex(path, "."))]]
-		for _, word := range burdens {
-			if slices.Contains(words, word) && !slices.Contains(before[path], word) &&
-				(known || parentKnown && word == "required") {
-				broken = append(broken, path+" has become "+word)
+		for _, trait := range restrictions {
+			if slices.Contains(traits, trait) && !slices.Contains(before[path], trait) &&
+				(known || parentKnown && trait == "required") {
+				broken = append(broken, path+" has become "+trait)
 			}
 		}
 	}
@@ -100,7 +102,7 @@ func (o offer) breaks(before offer) (broken []string) {
 	return broken
 }
 
-func (o offer) String() string {
+func (o contract) String() string {
 	var text strings.Builder
 	for _, path := range slices.Sorted(maps.Keys(o)) {
 		fmt.Fprintln(&text, strings.Join(append([]string{path}, o[path]...), " "))
@@ -108,8 +110,8 @@ func (o offer) String() string {
 	return text.String()
 }
 
-// offered builds the contract from the current schemas.
-func offered(t *testing.T) offer {
+// currentContract builds the contract from the current schemas.
+func currentContract(t *testing.T) contract {
 	t.Helper()
 	server, all := schemas(t)
 	identities, err := server.GetResourceIdentitySchemas(t.Context(), &tfprotov6.GetResourceIdentitySchemasRequest{})
@@ -117,7 +119,7 @@ func offered(t *testing.T) offer {
 		t.Fatal(err)
 	}
 
-	o := offer{"provider": nil}
+	o := contract{"provider": nil}
 	o.addBlock("provider", all.Provider.Block)
 	for kind, schemas := range map[string]map[string]*tfprotov6.Schema{
 		"resource": all.ResourceSchemas, "data": all.DataSourceSchemas, "list": all.ListResourceSchemas,
@@ -132,7 +134,8 @@ func offered(t *testing.T) offer {
 	for name, identity := range identities.IdentitySchemas {
 		o["identity."+name] = []string{"object-single"}
 		for _, a := range identity.IdentityAttributes {
-			o["identity."+name+"."+a.Name] = words(typeName(a.Type), "argument", true, "required", a.RequiredForImport)
+			o["identity."+name+"."+a.Name] = traitsOf(typeName(a.Type), "argument", true, "required",
+				a.RequiredForImport)
 		}
 	}
 
@@ -151,7 +154,7 @@ func offered(t *testing.T) offer {
 	return o
 }
 
-func (o offer) addBlock(path string, block *tfprotov6.SchemaBlock) {
+func (o contract) addBlock(path string, block *tfprotov6.SchemaBlock) {
 	for _, attribute := range block.Attributes {
 		o.addAttribute(path+"."+attribute.Name, attribute)
 	}
@@ -159,12 +162,12 @@ func (o offer) addBlock(path string, block *tfprotov6.SchemaBlock) {
 	for _, inner := range block.BlockTypes {
 		path := path + "." + inner.TypeName
 		nesting := "block-" + strings.ToLower(inner.Nesting.String())
-		o[path] = words(nesting, "argument", true, "required", inner.MinItems > 0)
+		o[path] = traitsOf(nesting, "argument", true, "required", inner.MinItems > 0)
 		o.addBlock(path, inner.Block)
 	}
 }
 
-func (o offer) addAttribute(path string, a *tfprotov6.SchemaAttribute) {
+func (o contract) addAttribute(path string, a *tfprotov6.SchemaAttribute) {
 	kind := ""
 	if a.NestedType == nil {
 		kind = typeName(a.Type)
@@ -180,12 +183,13 @@ func (o offer) addAttribute(path string, a *tfprotov6.SchemaAttribute) {
 		}
 	}
 
-	o[path] = append(words(kind, "argument", a.Required || a.Optional, "required", a.Required, "computed", a.Computed,
-		"sensitive", a.Sensitive, "write-only", a.WriteOnly), named(a.Description)...)
+	o[path] = append(traitsOf(kind, "argument", a.Required || a.Optional, "required", a.Required, "computed",
+		a.Computed,
+		"sensitive", a.Sensitive, "write-only", a.WriteOnly), documentedValues(a.Description)...)
 }
 
 // addType adds a function's result attribute by attribute, so that new attributes are compatible.
-func (o offer) addType(path string, kind tftypes.Type) {
+func (o contract) addType(path string, kind tftypes.Type) {
 	switch kind := kind.(type) {
 	case tftypes.Object:
 		o[path] = []string{"object-single"}
@@ -200,8 +204,8 @@ func (o offer) addType(path string, kind tftypes.Type) {
 	}
 }
 
-// words returns kind and, from pairs of a name and a bool, the names that are true.
-func words(kind string, more ...any) []string {
+// traitsOf returns kind and, from pairs of a name and a bool, the names that are true.
+func traitsOf(kind string, more ...any) []string {
 	all := []string{kind}
 	for i := 0; i < len(more); i += 2 {
 		if more[i+1] == true {
@@ -220,7 +224,7 @@ var (
 	valueInText  = regexp.MustCompile("`[^` ]+`|\\b[0-9]+\\b")
 )
 
-// named returns the defaults and environment variables at the end of a description.
-func named(description string) []string {
+// documentedValues returns the defaults and environment variables at the end of a description.
+func documentedValues(description string) []string {
 	return valueInText.FindAllString(defaultsPart.FindString(description), -1)
 }

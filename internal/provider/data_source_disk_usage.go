@@ -108,8 +108,11 @@ func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaReque
 				Computed:            true,
 				MarkdownDescription: "All topics on the brokers' disks, largest first.",
 				NestedObject: schema.NestedAttributeObject{Attributes: withUsage(map[string]schema.Attribute{
-					"name":           schema.StringAttribute{Computed: true, MarkdownDescription: topicNameDescription},
-					"reserved_bytes": schema.Int64Attribute{Computed: true, MarkdownDescription: chargedDescription},
+					"name": schema.StringAttribute{Computed: true, MarkdownDescription: topicNameDescription},
+					"reserved_bytes": schema.Int64Attribute{
+						Computed:            true,
+						MarkdownDescription: reservedBytesDescription,
+					},
 				})},
 			},
 		},
@@ -159,7 +162,7 @@ func brokerDisks(disks measurement.Disks, brokers []kafka.Broker) []brokerDiskMo
 	var models []brokerDiskModel
 	for _, id := range slices.Compact(ids) {
 		model := brokerDiskModel{ID: id}
-		if disk, told := disks.Brokers[id]; told {
+		if disk, reported := disks.Brokers[id]; reported {
 			model.CapacityBytes, model.UsedBytes = types.Int64Value(disk.TotalBytes), types.Int64Value(disk.UsedBytes)
 			model.UsedPercent = tfvalue.Decimal(storagelimit.Percent(big.NewInt(disk.UsedBytes), disk.TotalBytes, 2))
 		}

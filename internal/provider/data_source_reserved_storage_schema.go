@@ -180,7 +180,7 @@ func (d *reservedStorageDataSource) Schema(
 					},
 					"reserved_bytes": schema.Int64Attribute{
 						Computed:            true,
-						MarkdownDescription: chargedDescription,
+						MarkdownDescription: reservedBytesDescription,
 					},
 					"remote_reserved_bytes": schema.Int64Attribute{
 						Computed: true,

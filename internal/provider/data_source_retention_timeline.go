@@ -40,7 +40,7 @@ func (d *retentionTimelineDataSource) Read(
 	}
 
 	attributes := config.Attributes()
-	assumed, diags := d.assume(ctx, attributes)
+	defaults, diags := d.readDefaults(ctx, attributes)
 	resp.Diagnostics.Append(diags...)
 	if resp.Diagnostics.HasError() {
 		return
@@ -51,7 +51,7 @@ func (d *retentionTimelineDataSource) Read(
 		inputs[name] = attributes[name]
 	}
 
-	input, err := functions.ReadTimeline(inputs, assumed)
+	input, err := functions.ReadTimeline(inputs, defaults)
 	if err != nil {
 		at := path.Empty()
 		var invalid *functions.TimelineError
@@ -70,9 +70,10 @@ func (d *retentionTimelineDataSource) Read(
 	}
 }
 
-// assume reads the defaults of the inputs from the topic and its cluster. If the topic does not exist yet but config is
+// readDefaults reads the defaults of the inputs from the topic and its cluster. If the topic does not exist yet but
+// config is
 // set, it uses the cluster's topic defaults.
-func (d *retentionTimelineDataSource) assume(
+func (d *retentionTimelineDataSource) readDefaults(
 	ctx context.Context, inputs map[string]attr.Value,
 ) (functions.TimelineDefaults, diag.Diagnostics) {
 	topic, _ := inputs["topic"].(types.String)
@@ -86,27 +87,27 @@ func (d *retentionTimelineDataSource) assume(
 		return functions.TimelineDefaults{}, diags
 	}
 
-	assumed := functions.TimelineDefaults{
+	defaults := functions.TimelineDefaults{
 		Platform: string(c.Platform), Settings: c.NewTopic.Settings, Partitions: c.NewTopic.Partitions,
 	}
 	live, isLive, diags := d.session.findNow(ctx, c, name)
 	if diags.HasError() {
-		return assumed, diags
+		return defaults, diags
 	}
 
 	if isLive {
-		assumed.Settings, assumed.Partitions = live.Effective().Over(c.NewTopic.Settings), live.Partitions
+		defaults.Settings, defaults.Partitions = live.Effective().Over(c.NewTopic.Settings), live.Partitions
 		if tfvalue.IsNull(inputs["throughput_bytes_per_second"]) {
-			assumed.BytesPerSecond = d.session.usage(ctx, c, name).BytesPerSecond
+			defaults.BytesPerSecond = d.session.usage(ctx, c, name).BytesPerSecond
 		}
 	} else if tfvalue.IsNull(inputs["config"]) {
-		return assumed, diag.Diagnostics{diag.NewAttributeErrorDiagnostic(path.Root("topic"), "Topic not found",
+		return defaults, diag.Diagnostics{diag.NewAttributeErrorDiagnostic(path.Root("topic"), "Topic not found",
 			fmt.Sprintf("Topic %q does not exist. For a new topic, pass its planned settings in config.", name))}
 	}
 
 	if capabilities, err := d.session.client.Capabilities(ctx); err == nil {
-		assumed.Version = capabilities.Version
-		assumed.CheckMs, assumed.TaskMs = capabilities.CheckIntervalMs, capabilities.TaskIntervalMs
+		defaults.Version = capabilities.Version
+		defaults.CheckMs, defaults.TaskMs = capabilities.CheckIntervalMs, capabilities.TaskIntervalMs
 	}
-	return assumed, nil
+	return defaults, nil
 }

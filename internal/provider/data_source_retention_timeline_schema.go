@@ -30,7 +30,7 @@ func timelineInputAttributes() map[string]schema.Attribute {
 	text := func(description string) schema.StringAttribute {
 		return schema.StringAttribute{Optional: true, MarkdownDescription: description}
 	}
-	whole := func(description string) schema.Int64Attribute {
+	integer := func(description string) schema.Int64Attribute {
 		return schema.Int64Attribute{
 			CustomType:          tfvalue.WholeNumber{},
 			Optional:            true,
@@ -51,10 +51,10 @@ func timelineInputAttributes() map[string]schema.Attribute {
 			"`msk`, `msk_express` or `apsaramq`. Default: the provider's platform."),
 		"version": text("The Kafka version, such as `3.9`. Default: the cluster's version if " +
 			"`topic` is set, otherwise the latest."),
-		"throughput_bytes_per_second": whole("Write rate of the whole topic, in stored bytes per second, spread " +
+		"throughput_bytes_per_second": integer("Write rate of the whole topic, in stored bytes per second, spread " +
 			"evenly over its partitions. Default: the average rate of `topic` over the last seven days. If that is " +
 			"zero or unknown, the results range from a busy topic to an idle one."),
-		"partitions": whole("Number of partitions that share `throughput_bytes_per_second`. " +
+		"partitions": integer("Number of partitions that share `throughput_bytes_per_second`. " +
 			"Default: the partition count of `topic`, otherwise 1."),
 		"start": text("When the first record is written, as an RFC 3339 timestamp such as " +
 			"`2026-01-31T06:00:00Z`. The results use its time zone. Default: `1970-01-01T00:00:00Z`, so that " +
@@ -62,7 +62,7 @@ func timelineInputAttributes() map[string]schema.Attribute {
 		"stop": text("When producers stop writing. Default: never."),
 		"tiered_from": text("When tiered storage is enabled on a topic that already has data. " +
 			"Requires `remote.storage.enable` in the topic's settings. Default: when the topic is created."),
-		"disk_used_percent": whole("Disk usage in percent, assumed to be constant and below 90. Only for " +
+		"disk_used_percent": integer("Disk usage in percent, assumed to be constant and below 90. Only for " +
 			"`apsaramq`, which deletes data sooner at 75 % and again at 85 %. Default: 0."),
 		"wait_for": waitForAttribute(),
 	}
@@ -72,7 +72,7 @@ func timelineOutputAttributes() map[string]schema.Attribute {
 	text := func(description string) schema.StringAttribute {
 		return schema.StringAttribute{Computed: true, MarkdownDescription: description}
 	}
-	whole := func(description string) schema.Int64Attribute {
+	integer := func(description string) schema.Int64Attribute {
 		return schema.Int64Attribute{Computed: true, MarkdownDescription: description}
 	}
 
@@ -87,7 +87,7 @@ func timelineOutputAttributes() map[string]schema.Attribute {
 					"this assumes a busy topic."),
 				"latest": text("The time if every check adds its full interval. If the rate is unknown, this " +
 					"assumes an idle topic."),
-				"age_ms": whole("Age of the record at `latest`, in milliseconds."),
+				"age_ms": integer("Age of the record at `latest`, in milliseconds."),
 				"age":    text("`age_ms` in readable form, such as `10 d 5 min`."),
 			},
 		},
@@ -95,13 +95,14 @@ func timelineOutputAttributes() map[string]schema.Attribute {
 			Computed:            true,
 			MarkdownDescription: "The maximum age that any record reaches. Null if some are never deleted.",
 			Attributes: map[string]schema.Attribute{
-				"ms":   whole("The age in milliseconds."),
+				"ms":   integer("The age in milliseconds."),
 				"text": text("The age in readable form, such as `10 d 5 min`."),
 			},
 		},
-		"peak_local_bytes": whole("Peak size of one replica of the partition on a broker, excluding index files. " +
+		"peak_local_bytes": integer("Peak size of one replica of the partition on a broker, excluding index files. " +
 			"Null if it grows indefinitely or the rate is unknown."),
-		"peak_remote_bytes": whole("Peak size of the partition in the remote tier. Null if it grows indefinitely or " +
+		"peak_remote_bytes": integer("Peak size of the partition in the remote tier. Null if it grows indefinitely " +
+			"or " +
 			"the rate is unknown."),
 		"events": schema.ListNestedAttribute{
 			Computed:            true,
@@ -112,7 +113,7 @@ func timelineOutputAttributes() map[string]schema.Attribute {
 					"rolls so that it can be deleted), `log_start` (its remote copy was deleted) or `disk` (ApsaraMQ " +
 					"frees disk space)."),
 				"tier":     text("`local` or `remote`."),
-				"segment":  whole("Index of the segment, starting at 0."),
+				"segment":  integer("Index of the segment, starting at 0."),
 				"earliest": text("The typical time if the brokers' periodic checks add no delay."),
 				"latest":   text("The typical time if every check adds its full interval."),
 			}},

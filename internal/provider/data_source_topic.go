@@ -81,12 +81,12 @@ func (d *topicDataSource) Read(ctx context.Context, req datasource.ReadRequest, 
 		return
 	}
 
-	model.fill(c, topic)
+	model.setTopic(c, topic)
 	model.usageModel = newUsageModel(d.session.usage(ctx, c, topic.Name))
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
 
-func (m *topicDataModel) fill(c *cluster, topic kafka.Topic) {
+func (m *topicDataModel) setTopic(c *cluster, topic kafka.Topic) {
 	computed := c.reserved(topic)
 	m.Partitions, m.ReplicationFactor = types.Int64Value(topic.Partitions), types.Int64Value(topic.ReplicationFactor)
 	m.TopicID, m.Internal = types.StringValue(topic.ID), types.BoolValue(topic.Internal || c.IsInternal(topic.Name))

@@ -33,7 +33,7 @@ func (d *topicDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, 
 			"config": schema.MapAttribute{
 				Computed:            true,
 				ElementType:         types.StringType,
-				MarkdownDescription: configOfTopicDescription,
+				MarkdownDescription: overridesDescription,
 			},
 			"settings": schema.MapNestedAttribute{
 				Computed: true,
@@ -77,7 +77,7 @@ func (d *topicDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, 
 					},
 				}},
 			},
-			"reserved_bytes": schema.Int64Attribute{Computed: true, MarkdownDescription: chargedDescription},
+			"reserved_bytes": schema.Int64Attribute{Computed: true, MarkdownDescription: reservedBytesDescription},
 			"reservation": schema.SingleNestedAttribute{
 				Computed: true,
 				MarkdownDescription: "The components of `reserved_bytes`, as returned by the `reservation` function. " +

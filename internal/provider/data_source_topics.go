@@ -89,7 +89,7 @@ func (d *topicsDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 					"config": schema.MapAttribute{
 						Computed:            true,
 						ElementType:         types.StringType,
-						MarkdownDescription: configOfTopicDescription,
+						MarkdownDescription: overridesDescription,
 					},
 					"topic_id": schema.StringAttribute{
 						Computed:            true,
@@ -97,7 +97,7 @@ func (d *topicsDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 					},
 					"reserved_bytes": schema.Int64Attribute{
 						Computed:            true,
-						MarkdownDescription: chargedDescription,
+						MarkdownDescription: reservedBytesDescription,
 					},
 					"unbounded": schema.BoolAttribute{
 						Computed:            true,
@@ -141,9 +141,9 @@ func (d *topicsDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 		c = newCluster(d.session.settings, snapshot, kafka.Capabilities{})
 	}
 
-	names := filter.choose(c, c.snapshot.TopicNames())
+	names := filter.apply(c, c.snapshot.TopicNames())
 	model.Names = tfvalue.Strings(names)
-	model.UnreadableTopics = tfvalue.Strings(filter.choose(c, c.snapshot.UnreadableNames()))
+	model.UnreadableTopics = tfvalue.Strings(filter.apply(c, c.snapshot.UnreadableNames()))
 	model.Topics = make(map[string]foundTopicModel, len(names))
 	for _, name := range names {
 		topic := c.snapshot.Topics[name]

@@ -134,7 +134,7 @@ func TestReservedStorage_EnforcementDependsOnReferences(t *testing.T) {
 // the same reservation.
 func TestTopicsDataSource_MatchesResource(t *testing.T) {
 	t.Parallel()
-	fake := awkwardCluster(t)
+	fake := edgeCaseCluster(t)
 	w := tftest.WithProvider(t, plainKafka(fake))
 
 	w.Write(`
@@ -175,13 +175,13 @@ output "differences" {
 `)
 
 	w.Plan(tftest.Changes).
-		Contains(t, fmt.Sprintf("Plan: %d to import, 0 to add, 0 to change, 0 to destroy.", len(awkwardTopics)))
+		Contains(t, fmt.Sprintf("Plan: %d to import, 0 to add, 0 to change, 0 to destroy.", len(edgeCaseTopics)))
 	if diff := cmp.Diff(map[string]any{"differences": []any{}}, w.Outputs()); diff != "" {
 		t.Errorf("topics with inconsistent reservations:\n%s", diff)
 	}
 
 	w.Plan(tftest.NoChanges)
-	untouched(t, fake)
+	expectEdgeCasesUnchanged(t, fake)
 }
 
 // Sensitive values must be null. With wait_for, the data source must see the changes of the same apply.

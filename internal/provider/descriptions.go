@@ -12,9 +12,9 @@ const (
 		"cluster does not support topic IDs."
 	internalDescription = "Whether Kafka marks the topic as internal, or its name starts with `__`. The storage " +
 		"limit counts such topics only as used disk space."
-	chargedDescription       = "The topic's reserved size in bytes. Null if it has no size limit."
+	reservedBytesDescription = "The topic's reserved size in bytes. Null if it has no size limit."
 	unboundedDescription     = "Whether the topic has no size limit."
-	configOfTopicDescription = "The topic-level overrides that an import would produce. Sensitive settings, " +
+	overridesDescription     = "The topic-level overrides that an import would produce. Sensitive settings, " +
 		"read-only settings and replication throttles are omitted. Null if there are none."
 )
 

@@ -35,7 +35,7 @@ func TestDocs_NamesMatchSchemas(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	schemas := offered(t)
+	schemas := currentContract(t)
 	for path, text := range texts {
 		file, problems := hclsyntax.ParseConfig([]byte(text), path, hcl.InitialPos)
 		if problems.HasErrors() {
@@ -52,7 +52,7 @@ func TestDocs_NamesMatchSchemas(t *testing.T) {
 
 var ourKind = regexp.MustCompile(`\bkafkastorage_\w+`)
 
-func (o offer) compareBlock(block *hclsyntax.Block, text string) (wrong []string) {
+func (o contract) compareBlock(block *hclsyntax.Block, text string) (wrong []string) {
 	switch path := strings.Join(append([]string{block.Type}, block.Labels...), "."); {
 	case path == "provider.kafkastorage":
 		return o.compare("provider", block.Body)
@@ -73,11 +73,11 @@ func (o offer) compareBlock(block *hclsyntax.Block, text string) (wrong []string
 	return wrong
 }
 
-// terraformsOwn are defined by Terraform, not by a schema.
-var terraformsOwn = []string{"alias", "count", "depends_on", "for_each", "lifecycle", "provider"}
+// metaArguments are defined by Terraform, not by a schema.
+var metaArguments = []string{"alias", "count", "depends_on", "for_each", "lifecycle", "provider"}
 
 // compare returns the unknown and the missing required arguments of a block or value.
-func (o offer) compare(path string, node hclsyntax.Node) (wrong []string) {
+func (o contract) compare(path string, node hclsyntax.Node) (wrong []string) {
 	inner := map[string]hclsyntax.Node{}
 	switch node := node.(type) {
 	case *hclsyntax.Body:
@@ -107,7 +107,7 @@ func (o offer) compare(path string, node hclsyntax.Node) (wrong []string) {
 			at = path + ".*"
 		}
 		if words := o[at]; !slices.Contains(words, "argument") {
-			if !slices.Contains(terraformsOwn, name) {
+			if !slices.Contains(metaArguments, name) {
 				wrong = append(wrong, at+" is not an argument")
 			}
 		} else if strings.HasPrefix(words[0], "object-") || strings.HasPrefix(words[0], "block-") {

@@ -63,7 +63,7 @@ func writeExample(w *tftest.Workspace, fake *kafkatest.Fake, text string) {
 }
 
 var (
-	logsIn         = regexp.MustCompile(`(?m)^  sasl +(= )?\{|^    certificate_pem `)
+	authenticates  = regexp.MustCompile(`(?m)^  sasl +(= )?\{|^    certificate_pem `)
 	listsTopics    = regexp.MustCompile(`(?m)^list "(\w+)"`)
 	needsCluster   = regexp.MustCompile(`(?m)^(resource|data) "kafkastorage_`)
 	needsTerraform = regexp.MustCompile(`(?m)^  identity = \{`)
@@ -71,7 +71,7 @@ var (
 		`(?m)^(?:data "\w+"|resource "kafkastorage_topic_tiered_storage") "\w+" \{\n  (?:name|topic) += "([^"]+)"`,
 	)
 	namesResource    = regexp.MustCompile(`\b(kafkastorage_\w+)\.(\w+)`)
-	outputWithAnswer = regexp.MustCompile(`(?m)^output "(\w+)" \{\n  value = .* # (.+)\n\}`)
+	outputWithResult = regexp.MustCompile(`(?m)^output "(\w+)" \{\n  value = .* # (.+)\n\}`)
 )
 
 // Applies every example and code block, and expects an empty plan afterwards. TestDemo covers the quickstart, and
@@ -97,7 +97,7 @@ func TestDocs_EveryBlockWorks(t *testing.T) {
 			switch {
 			case listsTopics.MatchString(block):
 				checkListBlocks(t, block)
-			case logsIn.MatchString(block):
+			case authenticates.MatchString(block):
 				runLoginExample(t, block)
 			case needsTerraform.MatchString(block): // 1.12; TestTopicImport_ByIdentityBlock runs one
 			default:
@@ -155,9 +155,9 @@ func runExample(t *testing.T, block string, others []string) {
 		w.Plan(tftest.NoChanges)
 	}
 
-	for _, answer := range outputWithAnswer.FindAllStringSubmatch(block, -1) {
-		if got := w.MustRun(tftest.Success, "output", "-json", answer[1]).Text; strings.Trim(got, "\"\n") != answer[2] {
-			t.Errorf("%s = %s, the example says %s", answer[1], got, answer[2])
+	for _, output := range outputWithResult.FindAllStringSubmatch(block, -1) {
+		if got := w.MustRun(tftest.Success, "output", "-json", output[1]).Text; strings.Trim(got, "\"\n") != output[2] {
+			t.Errorf("%s = %s, the example says %s", output[1], got, output[2])
 		}
 	}
 }

@@ -24,8 +24,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// awkwardTopics are edge cases for an import.
-var awkwardTopics = map[string]map[string]string{
+// edgeCaseTopics are edge cases for an import.
+var edgeCaseTopics = map[string]map[string]string{
 	"bare": nil,
 	"spelled": {
 		"cleanup.policy": "compact, delete", "min.cleanable.dirty.ratio": "0.50",
@@ -41,30 +41,30 @@ var awkwardTopics = map[string]map[string]string{
 	"__consumer_offsets": {"cleanup.policy": "compact", "segment.bytes": "104857600"},
 }
 
-func awkwardCluster(t *testing.T) *kafkatest.Fake {
+func edgeCaseCluster(t *testing.T) *kafkatest.Fake {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	for name, settings := range awkwardTopics {
+	for name, settings := range edgeCaseTopics {
 		fake.CreateTopic(t, name, 2, settings)
 	}
 	return fake
 }
 
-// untouched asserts that the overrides of the edge-case topics are unchanged.
-func untouched(t *testing.T, fake *kafkatest.Fake) {
+// expectEdgeCasesUnchanged asserts that the overrides of the edge-case topics are unchanged.
+func expectEdgeCasesUnchanged(t *testing.T, fake *kafkatest.Fake) {
 	t.Helper()
-	for name, settings := range awkwardTopics {
+	for name, settings := range edgeCaseTopics {
 		sets(t, fake, name, settings)
 	}
 }
 
 func TestImport_GeneratedConfigurationHasNoDiff(t *testing.T) {
 	t.Parallel()
-	fake := awkwardCluster(t)
+	fake := edgeCaseCluster(t)
 	w := tftest.WithProvider(t, plainKafka(fake))
 
 	var blocks strings.Builder
-	for i, name := range slices.Sorted(maps.Keys(awkwardTopics)) {
+	for i, name := range slices.Sorted(maps.Keys(edgeCaseTopics)) {
 		fmt.Fprintf(&blocks, "import {\n  to = kafkastorage_topic.t%d\n  id = %q\n}\n", i, name)
 	}
 
@@ -73,7 +73,7 @@ func TestImport_GeneratedConfigurationHasNoDiff(t *testing.T) {
 	plan.Contains(t, "1 to import, 0 to add, 0 to change")
 
 	w.Write(blocks.String())
-	summary := fmt.Sprintf("%d to import, 0 to add, 0 to change, 0 to destroy", len(awkwardTopics))
+	summary := fmt.Sprintf("%d to import, 0 to add, 0 to change, 0 to destroy", len(edgeCaseTopics))
 	w.MustRun(tftest.Success, "plan", "-no-color", "-input=false", "-generate-config-out=generated.tf").
 		Contains(t, summary)
 	generated, err := os.ReadFile(filepath.Join(w.Dir, "generated.tf"))
@@ -85,7 +85,7 @@ func TestImport_GeneratedConfigurationHasNoDiff(t *testing.T) {
 		!strings.Contains(text, "9007199254740993") {
 		t.Errorf("generated:\n%s", text)
 	}
-	untouched(t, fake)
+	expectEdgeCasesUnchanged(t, fake)
 }
 
 // An empty map differs from null, so config = {} causes one diff after an import. Applying it must send nothing.

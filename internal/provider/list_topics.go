@@ -65,12 +65,12 @@ func (r *resourceBase) ListResourceConfigSchema(
 }
 
 func (r *topicListResource) List(ctx context.Context, req list.ListRequest, stream *list.ListResultsStream) {
-	listTopics(ctx, r.session, req, stream, "name", (*topicModel).fill, func(kafka.Topic) bool { return true })
+	listTopics(ctx, r.session, req, stream, "name", (*topicModel).refresh, func(kafka.Topic) bool { return true })
 }
 
 func (r *tieredStorageListResource) List(ctx context.Context, req list.ListRequest, stream *list.ListResultsStream) {
 	isTiered := func(topic kafka.Topic) bool { return topic.Effective().IsTiered() }
-	listTopics(ctx, r.session, req, stream, "topic", (*tieredStorageModel).fill, isTiered)
+	listTopics(ctx, r.session, req, stream, "topic", (*tieredStorageModel).refresh, isTiered)
 }
 
 // listTopics streams the matching topics, sorted by name. Each result has an identity and, if Terraform requests it,
@@ -135,10 +135,10 @@ func (s *session) selectTopics(ctx context.Context, req list.ListRequest) (*clus
 	if diags.HasError() {
 		return nil, nil, diags
 	}
-	if hidden := filter.choose(c, c.snapshot.UnreadableNames()); len(hidden) > 0 {
+	if hidden := filter.apply(c, c.snapshot.UnreadableNames()); len(hidden) > 0 {
 		diags.AddWarning("Some topics cannot be read", fmt.Sprintf("The results omit %s, including %q. %s",
 			units.Count(int64(len(hidden)), "topic"), hidden[0], s.settings.Login().Grant("*", "DescribeConfigs")))
 	}
 
-	return c, filter.choose(c, c.snapshot.TopicNames()), diags
+	return c, filter.apply(c, c.snapshot.TopicNames()), diags
 }

@@ -79,9 +79,10 @@ func randomLoss(r *rand.Rand, i int) lossCase {
 	return c
 }
 
-// checked waits until a retention check has covered all topics. Three successive deletions in a sentinel topic imply
+// awaitRetentionCheck waits until a retention check has covered all topics. Three successive deletions in a sentinel
+// topic imply
 // one complete check between them.
-func (c realCluster) checked(rounds *int64) {
+func (c realCluster) awaitRetentionCheck(rounds *int64) {
 	c.t.Helper()
 	for range 3 {
 		c.do(func(ctx context.Context) error {
@@ -155,7 +156,7 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 		})
 	}
 
-	c.checked(&rounds)
+	c.awaitRetentionCheck(&rounds)
 	had := map[string]kafkatest.Offsets{}
 	for _, one := range topics {
 		had[one.name] = c.AwaitOffsets(t, one.name, 0, func(o kafkatest.Offsets) bool {
@@ -176,7 +177,7 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 	w.Write(allowed)
 	warned := planDetails(w, tftest.Success, titleDeletes)
 	w.Apply(tftest.Success)
-	c.checked(&rounds)
+	c.awaitRetentionCheck(&rounds)
 
 	count := map[string]int{}
 	for _, one := range topics {
@@ -242,7 +243,7 @@ func TestRealLoss_NamesConsumerGroups(t *testing.T) {
 	w.Write(limited("by-time", `"retention.ms" = 9000000`) + limited("by-size", `"retention.bytes" = 1500000`))
 	shortened := w.Apply(tftest.Success)
 	shortened.Omits(t, "-current", "Not all consumer groups")
-	c.checked(&rounds)
+	c.awaitRetentionCheck(&rounds)
 
 	for _, name := range names {
 		lost := c.AwaitOffsets(t, name, 0, func(o kafkatest.Offsets) bool { return o.Earliest > 0 }).Earliest - read

@@ -37,13 +37,13 @@ func TestMessages_ClusterResponses(t *testing.T) {
 	s.guard.checkNames(s.topics, "topic", "orders", "orders")
 	all = append(all, s.guard.checkNames(s.topics, "topic", "", "orders")...)
 	all = append(all, s.guard.checkNames(s.topics, "topic", "", "orders")...)
-	all = append(all, planAgain("orders", `now has "retention.ms" = "7"`)...)
+	all = append(all, stalePlan("orders", `now has "retention.ms" = "7"`)...)
 	all = append(all, s.guard.checkCollision("shop.orders")...)
 	all = append(all, s.guard.checkCollision("shop_orders")...)
 	all = append(all, s.validator.notValidated(nil)...)
 	all = append(all, topicExists("orders", ""))
 	inCluster := &cluster{snapshot: &kafka.Snapshot{ClusterID: "oAf8cTdN30lwtb4v13Sv9w"}}
-	all = append(all, s.guard.notInState(inCluster, "orders")...)
+	all = append(all, s.guard.identityMismatch(inCluster, "orders")...)
 	all = append(
 		all,
 		(planned{topicKeys: []string{"local.retention.ms"}, tierKeys: []string{"local.retention.ms"}}).checkOwner(

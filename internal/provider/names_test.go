@@ -35,8 +35,8 @@ func (a addresses) topics() []string {
 		slices.Collect(maps.Values(a.modules)), a.list)
 }
 
-// readdressing is one refactoring of the configuration.
-type readdressing struct {
+// refactoring is one refactoring of the configuration.
+type refactoring struct {
 	what     string
 	more     string   // additional blocks
 	options  []string // for terraform apply
@@ -48,7 +48,7 @@ type readdressing struct {
 }
 
 // change makes a random change.
-func (a *addresses) change(random *rand.Rand, kind string, step int) readdressing {
+func (a *addresses) change(random *rand.Rand, kind string, step int) refactoring {
 	block := slices.Sorted(maps.Keys(a.blocks))[random.IntN(len(a.blocks))]
 	topic, address := a.blocks[block], kind+"."+block
 	renamed := fmt.Sprintf("renamed%d", step)
@@ -62,35 +62,35 @@ func (a *addresses) change(random *rand.Rand, kind string, step int) readdressin
 	switch random.IntN(12) {
 	case 0:
 		rename()
-		return readdressing{what: "block renamed"}
+		return refactoring{what: "block renamed"}
 	case 1:
 		rename()
-		return readdressing{what: "block renamed, with moved", more: moved, legal: true}
+		return refactoring{what: "block renamed, with moved", more: moved, legal: true}
 	case 2:
 		key := slices.Sorted(maps.Keys(a.keys))[random.IntN(len(a.keys))]
 		a.keys[renamed] = a.keys[key]
 		delete(a.keys, key)
-		return readdressing{what: "key renamed"}
+		return refactoring{what: "key renamed"}
 	case 3:
 		a.list = a.list[1:]
-		return readdressing{what: "first element taken out of a list", legal: len(a.list) == 0}
+		return refactoring{what: "first element taken out of a list", legal: len(a.list) == 0}
 	case 4:
 		a.modules["one"], a.modules["two"] = a.modules["two"], a.modules["one"]
-		return readdressing{what: "two modules exchange"}
+		return refactoring{what: "two modules exchange"}
 	case 5:
 		rename()
-		return readdressing{what: "import at the new address", more: imported}
+		return refactoring{what: "import at the new address", more: imported}
 	case 6:
 		rename()
-		return readdressing{what: "import, old address removed", more: imported + forget(address), legal: true}
+		return refactoring{what: "import, old address removed", more: imported + forget(address), legal: true}
 	case 7:
-		return readdressing{what: "taint", taint: address, replaced: topic, legal: true}
+		return refactoring{what: "taint", taint: address, replaced: topic, legal: true}
 	case 8:
-		return readdressing{what: "-replace", options: []string{"-replace=" + address}, replaced: topic, legal: true}
+		return refactoring{what: "-replace", options: []string{"-replace=" + address}, replaced: topic, legal: true}
 	case 9:
-		return readdressing{what: "taint before destroy", taint: address, createBeforeDestroy: true, replaced: topic}
+		return refactoring{what: "taint before destroy", taint: address, createBeforeDestroy: true, replaced: topic}
 	case 10:
-		return readdressing{
+		return refactoring{
 			what:                "-replace before destroy",
 			options:             []string{"-replace=" + address},
 			createBeforeDestroy: true,
@@ -99,11 +99,11 @@ func (a *addresses) change(random *rand.Rand, kind string, step int) readdressin
 	}
 
 	a.blocks[block] = fmt.Sprintf("new%d", step)
-	return readdressing{what: "another topic", legal: true}
+	return refactoring{what: "another topic", legal: true}
 }
 
 // write writes the configuration, including the blocks that a change needs.
-func (a addresses) write(w *tftest.Workspace, kind string, change readdressing) {
+func (a addresses) write(w *tftest.Workspace, kind string, change refactoring) {
 	w.T.Helper()
 	argument, body := "name", ""
 	if kind != topicKind {
@@ -158,14 +158,15 @@ func TestNames_RefactoringLosesNoData(t *testing.T) {
 	for walk := range max(walks, cases/steps) {
 		t.Run(strconv.Itoa(walk), func(t *testing.T) {
 			t.Parallel()
-			readdress(t, uint64(walk), min(steps, (cases+walk)/walks))
+			applyRefactorings(t, uint64(walk), min(steps, (cases+walk)/walks))
 		})
 	}
 }
 
-// readdress applies a sequence of random refactorings. Even seeds use topic resources, and odd seeds tiered storage
+// applyRefactorings applies a sequence of random refactorings. Even seeds use topic resources, and odd seeds tiered
+// storage
 // resources.
-func readdress(t *testing.T, seed uint64, steps int) {
+func applyRefactorings(t *testing.T, seed uint64, steps int) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, tieredFake())
 	now, kind := addresses{
@@ -202,7 +203,7 @@ func readdress(t *testing.T, seed uint64, steps int) {
 	}
 
 	w := tftest.WithProvider(t, plainKafka(fake))
-	now.write(w, kind, readdressing{})
+	now.write(w, kind, refactoring{})
 	w.MustRun(tftest.Success, "get", "-no-color")
 	w.Apply(tftest.Success)
 	random := rand.New(rand.NewPCG(seed, 20)) //nolint:gosec // no secret
@@ -252,7 +253,7 @@ func readdress(t *testing.T, seed uint64, steps int) {
 		}
 	}
 
-	now.write(w, kind, readdressing{})
+	now.write(w, kind, refactoring{})
 	w.Plan(tftest.NoChanges)
 }
 
@@ -283,7 +284,7 @@ func TestNames_StackPlanRejectsExistingTopic(t *testing.T) {
 	}
 
 	answer, err := server.PlanResourceChange(t.Context(),
-		planRequest(t, schema.ResourceSchemas[topicKind], nil, "t", asking{partitions: 1, replicas: 1}))
+		planRequest(t, schema.ResourceSchemas[topicKind], nil, "t", topicSpec{partitions: 1, replicas: 1}))
 	if err != nil || len(answer.Diagnostics) == 0 || answer.Diagnostics[0].Summary != titleExists {
 		t.Errorf("%v: %+v", err, answer)
 	}

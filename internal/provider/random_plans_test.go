@@ -17,51 +17,54 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
-// asking has a topic's partitions, replication factor, retention.ms and retention.bytes.
-type asking struct{ partitions, replicas, ms, bytes int64 }
+// topicSpec has a topic's partitions, replication factor, retention.ms and retention.bytes.
+type topicSpec struct{ partitions, replicas, ms, bytes int64 }
 
 // randomPlan has existing and planned topics. All retention times divide 12,000, so averages need no rounding.
 type randomPlan struct {
-	live, asked map[string]asking
-	stored      map[string]int64 // of one replica
-	used        int64            // of each of three disks
+	live, planned map[string]topicSpec
+	stored        map[string]int64 // of one replica
+	used          int64            // of each of three disks
 }
 
 const (
-	diskBytes    = int64(10_000_000_000)
-	segmentBytes = 2_000_000
-	indexBytes   = 200_000
-	livesOn      = 3 // replicas of each live topic
-	limitPercent = 85
-	endless      = int64(1) << 60
+	diskBytes        = int64(10_000_000_000)
+	segmentBytes     = 2_000_000
+	indexBytes       = 200_000
+	existingReplicas = 3 // replicas of each live topic
+	limitPercent     = 85
+	unlimited        = int64(1) << 60
 )
 
-func randomAsking(random *rand.Rand, replicas int64) asking {
+func randomTopicSpec(random *rand.Rand, replicas int64) topicSpec {
 	pick := func(of ...int64) int64 { return of[random.IntN(len(of))] }
-	return asking{1 + random.Int64N(4), replicas, pick(100, 200, 400, 1000, -1), pick(-1, -1, 20_000_000, 200_000_000)}
+	return topicSpec{
+		1 + random.Int64N(4), replicas, pick(100, 200, 400, 1000, -1),
+		pick(-1, -1, 20_000_000, 200_000_000),
+	}
 }
 
-// ask draws a new plan for the same existing topics.
-func (p *randomPlan) ask(random *rand.Rand) {
-	p.asked, p.used = map[string]asking{}, diskBytes*7/10+random.Int64N(diskBytes*28/100)
+// redraw draws a new plan for the same existing topics.
+func (p *randomPlan) redraw(random *rand.Rand) {
+	p.planned, p.used = map[string]topicSpec{}, diskBytes*7/10+random.Int64N(diskBytes*28/100)
 	for range 1 + random.IntN(6) {
 		name, replicas := string(rune('a'+random.IntN(12))), 1+random.Int64N(3)
 		live, isLive := p.live[name]
 		if isLive {
-			replicas = livesOn
+			replicas = existingReplicas
 		}
-		topic := randomAsking(random, replicas)
+		topic := randomTopicSpec(random, replicas)
 		topic.partitions = max(topic.partitions, live.partitions)
-		p.asked[name] = topic
+		p.planned[name] = topic
 	}
 }
 
-func up(a, b int64) int64 { return (a + b - 1) / b }
+func ceilDiv(a, b int64) int64 { return (a + b - 1) / b }
 
-// most returns the maximum size that size-based retention allows.
-func (a asking) most() int64 {
+// maxBytes returns the maximum size that size-based retention allows.
+func (a topicSpec) maxBytes() int64 {
 	if a.bytes < 0 {
-		return endless
+		return unlimited
 	}
 	return a.partitions * a.replicas * (a.bytes + segmentBytes)
 }
@@ -79,7 +82,7 @@ func (p *randomPlan) measured() (refused bool) {
 	}
 
 	sum := int64(0)
-	for name, after := range p.asked {
+	for name, after := range p.planned {
 		before, isLive := p.live[name]
 		size := p.stored[name] * before.replicas
 		held := before.bytes >= 0 && size >= before.partitions*before.replicas*before.bytes
@@ -90,13 +93,13 @@ func (p *randomPlan) measured() (refused bool) {
 			if window < 0 {
 				window = 1_000_000 // a year is more than 1 % of the disks too
 			}
-			will = min(up(average*window*after.replicas, 12_000*max(timed, 1)), after.most(), capacity/100)
+			will = min(ceilDiv(average*window*after.replicas, 12_000*max(timed, 1)), after.maxBytes(), capacity/100)
 		case held && after.bytes > before.bytes:
-			will = after.most()
+			will = after.maxBytes()
 		case before.bytes >= 0 && p.stored[name] >= before.bytes && after.bytes > before.bytes:
-			will = (after.bytes + segmentBytes) * livesOn // all data is in the first partition
+			will = (after.bytes + segmentBytes) * existingReplicas // all data is in the first partition
 		case held && after.partitions > before.partitions:
-			will = min(up(size*after.partitions, before.partitions), after.most())
+			will = min(ceilDiv(size*after.partitions, before.partitions), after.maxBytes())
 		}
 
 		sum += max(0, will-size)
@@ -107,19 +110,19 @@ func (p *randomPlan) measured() (refused bool) {
 
 // reserved is an independent oracle for reserved accounting, with the capacity of one disk.
 func (p *randomPlan) reserved() (refused bool) {
-	reserves := func(a asking) int64 {
-		return a.most() + a.partitions*a.replicas*2*indexBytes*(a.bytes/segmentBytes+1)
+	reserves := func(a topicSpec) int64 {
+		return a.maxBytes() + a.partitions*a.replicas*2*indexBytes*(a.bytes/segmentBytes+1)
 	}
 	peak, grows := int64(0), false
 	for name, topic := range p.live {
 		if topic.bytes < 0 {
-			peak += p.stored[name] * livesOn
-		} else if _, isAsked := p.asked[name]; !isAsked {
+			peak += p.stored[name] * existingReplicas
+		} else if _, isAsked := p.planned[name]; !isAsked {
 			peak += reserves(topic)
 		}
 	}
 
-	for name, after := range p.asked {
+	for name, after := range p.planned {
 		before, isLive := p.live[name]
 		switch {
 		case after.bytes < 0 && (!isLive || before.bytes >= 0 || after.partitions > before.partitions):
@@ -135,7 +138,7 @@ func (p *randomPlan) reserved() (refused bool) {
 	return grows && peak > diskBytes*limitPercent/100
 }
 
-func (a asking) settings() map[string]string {
+func (a topicSpec) settings() map[string]string {
 	return map[string]string{
 		"retention.ms": fmt.Sprint(a.ms), "retention.bytes": fmt.Sprint(a.bytes),
 		"segment.bytes": fmt.Sprint(segmentBytes), "segment.index.bytes": fmt.Sprint(indexBytes),
@@ -145,20 +148,20 @@ func (a asking) settings() map[string]string {
 // Terraform plans topics concurrently and in any order. The result must depend only on their sum.
 func TestRandomPlans_MatchOracle(t *testing.T) {
 	const clusters, plans = 10, 30
-	refusals := map[string]int{}
+	rejections := map[string]int{}
 	for cluster := range uint64(clusters) {
 		random := rand.New(rand.NewPCG(22, cluster))
 		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-		p := &randomPlan{live: map[string]asking{}, stored: map[string]int64{}}
+		p := &randomPlan{live: map[string]topicSpec{}, stored: map[string]int64{}}
 		for i := range 8 {
-			name, topic := string(rune('a'+i)), randomAsking(random, livesOn)
+			name, topic := string(rune('a'+i)), randomTopicSpec(random, existingReplicas)
 			p.live[name], p.stored[name] = topic, random.Int64N(500_000_000)
 			fake.CreateTopic(t, name, int32(topic.partitions), topic.settings())
 		}
 
 		states := importedStates(t, fake, slices.Collect(maps.Keys(p.live)))
 		for range plans {
-			p.ask(random)
+			p.redraw(random)
 			for accounting, want := range map[string]bool{"measured": p.measured(), "reserved": p.reserved()} {
 				// Reservations get empty disks, so that only their sum decides.
 				used := map[string]int64{"measured": p.used}[accounting]
@@ -166,18 +169,18 @@ func TestRandomPlans_MatchOracle(t *testing.T) {
 				capacity := map[string]string{"reserved": fmt.Sprint(diskBytes)}[accounting]
 				t.Setenv("KAFKASTORAGE_ACCOUNTING", accounting)
 				t.Setenv("KAFKASTORAGE_CAPACITY_BYTES", capacity)
-				if refused := refuses(t, fake, states, p.asked); refused != want {
+				if refused := planIsRejected(t, fake, states, p.planned); refused != want {
 					t.Errorf("cluster %d, %s: refused %v, by the sum %v: %+v", cluster, accounting, refused, want, p)
 				}
 				if want {
-					refusals[accounting]++
+					rejections[accounting]++
 				}
 			}
 		}
 	}
 
 	for _, accounting := range []string{"measured", "reserved"} {
-		if n := refusals[accounting]; n < 30 || n > clusters*plans-30 {
+		if n := rejections[accounting]; n < 30 || n > clusters*plans-30 {
 			t.Errorf("%s: %d of %d plans are rejected, so the sample is too one-sided", accounting, n, clusters*plans)
 		}
 	}
@@ -205,9 +208,9 @@ func importedStates(t *testing.T, fake *kafkatest.Fake, names []string) map[stri
 	return states
 }
 
-// refuses plans topics concurrently, as Terraform does, and reports whether any exceeds the limit.
-func refuses(
-	t *testing.T, fake *kafkatest.Fake, states map[string]*tfprotov6.DynamicValue, asked map[string]asking,
+// planIsRejected plans topics concurrently, as Terraform does, and reports whether any exceeds the limit.
+func planIsRejected(
+	t *testing.T, fake *kafkatest.Fake, states map[string]*tfprotov6.DynamicValue, planned map[string]topicSpec,
 ) (refused bool) {
 	t.Helper()
 	server, schema := connected(t, fake)
@@ -216,7 +219,7 @@ func refuses(
 		mu    sync.Mutex
 	)
 
-	for name, topic := range asked {
+	for name, topic := range planned {
 		request := planRequest(t, schema.ResourceSchemas[topicKind], states[name], name, topic)
 		calls.Go(func() {
 			answer, err := server.PlanResourceChange(t.Context(), request)
@@ -246,7 +249,7 @@ func refuses(
 
 // planRequest builds the request as Terraform would: omitted attributes keep their prior values in the proposed state.
 func planRequest(
-	t *testing.T, schema *tfprotov6.Schema, state *tfprotov6.DynamicValue, name string, topic asking,
+	t *testing.T, schema *tfprotov6.Schema, state *tfprotov6.DynamicValue, name string, topic topicSpec,
 ) *tfprotov6.PlanResourceChangeRequest {
 	t.Helper()
 	settings := map[string]tftypes.Value{}

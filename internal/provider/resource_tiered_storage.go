@@ -55,10 +55,12 @@ func (m *tieredStorageModel) topic() string {
 	return m.Topic.ValueString()
 }
 
-// disable returns the change that Delete sends: it disables tiered storage and removes the related overrides.
-func (c *cluster) disable(live plan.State, mayDeleteRemote bool) plan.Tiers {
-	held, asked := heldTiers(live.Own, live.Settings), topicconfig.Settings{topicconfig.RemoteStorageEnable: "false"}
-	return c.DiffTiers(live, held, asked, nil, mayDeleteRemote)
+// disableTieredStorage returns the change that Delete sends: it disables tiered storage and removes the related
+// overrides.
+func (c *cluster) disableTieredStorage(live plan.State, mayDeleteRemote bool) plan.Tiers {
+	prior, configured := managedTieredSettings(live.Own, live.Settings),
+		topicconfig.Settings{topicconfig.RemoteStorageEnable: "false"}
+	return c.DiffTiers(live, prior, configured, nil, mayDeleteRemote)
 }
 
 // Create sends the settings that the topic does not have yet.
@@ -106,7 +108,7 @@ func (r *tieredStorageResource) Read(ctx context.Context, req resource.ReadReque
 	case !found:
 		resp.State.RemoveResource(ctx)
 	default:
-		state.fill(c, topic)
+		state.refresh(c, topic)
 		resp.Diagnostics.Append(resp.State.Set(ctx, &state)...)
 	}
 }
@@ -157,8 +159,9 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 	}
 
 	live := stateOf(topic, c.NewTopic.Settings)
-	asked, _ := config.settings()
-	tiers := c.DiffTiers(live, heldTiers(live.Own, live.Settings), asked, nil, config.DeleteRemoteData.ValueBool())
+	configured, _ := config.settings()
+	tiers := c.DiffTiers(live, managedTieredSettings(live.Own, live.Settings), configured, nil,
+		config.DeleteRemoteData.ValueBool())
 	if !tiers.Settings.Empty() {
 		if err := s.client.Change(ctx, name, tiers.Settings); err != nil {
 			return s.reporter.report(
@@ -208,7 +211,7 @@ func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteR
 
 	var problems []problem.Problem
 	live := stateOf(topic, c.NewTopic.Settings)
-	tiers := c.disable(live, state.DeleteRemoteData.ValueBool())
+	tiers := c.disableTieredStorage(live, state.DeleteRemoteData.ValueBool())
 	if err == nil {
 		problems = c.CheckTiers(name, live, nil, tiers)
 		if !hasError(problems) && !tiers.Settings.Empty() {

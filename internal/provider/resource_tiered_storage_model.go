@@ -56,34 +56,35 @@ func (m *tieredStorageModel) settings() (settings topicconfig.Settings, unknown 
 	return settings, unknown
 }
 
-// heldTiers returns the settings that the resource manages: the effective remote.storage.enable, and the topic's
+// managedTieredSettings returns the settings that the resource manages: the effective remote.storage.enable, and the
+// topic's
 // overrides of the others.
-func heldTiers(own, inForce topicconfig.Settings) topicconfig.Settings {
-	held := topicconfig.Settings{topicconfig.RemoteStorageEnable: strconv.FormatBool(inForce.IsTiered())}
+func managedTieredSettings(overrides, effective topicconfig.Settings) topicconfig.Settings {
+	prior := topicconfig.Settings{topicconfig.RemoteStorageEnable: strconv.FormatBool(effective.IsTiered())}
 	for key := range tieredAttributes {
-		if value, ok := own[key]; ok && key != topicconfig.RemoteStorageEnable {
-			held[key] = value
+		if value, ok := overrides[key]; ok && key != topicconfig.RemoteStorageEnable {
+			prior[key] = value
 		}
 	}
-	return held
+	return prior
 }
 
-// fill updates the model from an existing topic.
-func (m *tieredStorageModel) fill(c *cluster, topic kafka.Topic) {
-	held := heldTiers(topic.Overrides(), topic.Effective())
+// refresh updates the model from an existing topic.
+func (m *tieredStorageModel) refresh(c *cluster, topic kafka.Topic) {
+	prior := managedTieredSettings(topic.Overrides(), topic.Effective())
 	number := func(key string) types.Int64 {
-		if n, err := held.Integer(key); err == nil {
+		if n, err := prior.Integer(key); err == nil {
 			return types.Int64Value(n)
 		}
 		return types.Int64Null()
 	}
 
 	m.ID, m.Topic = types.StringValue(topic.Name), types.StringValue(topic.Name)
-	m.Enabled = types.BoolValue(held.IsTiered())
+	m.Enabled = types.BoolValue(prior.IsTiered())
 	m.LocalRetentionMs = number(topicconfig.LocalRetentionMs)
 	m.LocalRetentionBytes = number(topicconfig.LocalRetentionBytes)
 	m.CopyDisabled = types.BoolNull()
-	if value, ok := held[topicconfig.RemoteLogCopyDisable]; ok {
+	if value, ok := prior[topicconfig.RemoteLogCopyDisable]; ok {
 		m.CopyDisabled = types.BoolValue(topicconfig.Equal(topicconfig.RemoteLogCopyDisable, value, "true"))
 	}
 

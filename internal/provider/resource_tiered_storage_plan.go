@@ -77,7 +77,7 @@ func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
 		both.tierKeys = append(both.tierKeys, topicconfig.RemoteStorageEnable)
 	})
 	live := c.Topics[name]
-	tiers := c.disable(live, p.state.DeleteRemoteData.ValueBool())
+	tiers := c.disableTieredStorage(live, p.state.DeleteRemoteData.ValueBool())
 
 	problems := append(both.checkOwner(name), c.CheckTiers(name, live, nil, tiers)...)
 	if !hasError(problems) {
@@ -120,7 +120,7 @@ func creates(topic *plan.Change) bool { return topic != nil && topic.Before == n
 // register computes the change and makes it visible to the topic's own resource.
 func (p *tieredStoragePlanner) register() (plan.Tiers, planned) {
 	live := p.cluster.Topics[p.config.topic()]
-	prior := heldTiers(live.Own, live.Settings)
+	prior := managedTieredSettings(live.Own, live.Settings)
 	if p.state != nil {
 		prior, _ = p.state.settings()
 	}

@@ -22,7 +22,7 @@ import (
 // retention of 1 MiB deletes three segments from the broker.
 const (
 	filledRecords = 45
-	filledClosed  = 4
+	filledRolled  = 4
 	filledLocal   = 30 // the resulting local log start offset
 	filledBytes   = 100_000
 
@@ -30,16 +30,17 @@ const (
 	smallLocal    = "local_retention_bytes = 1048576"
 )
 
-// moved waits until the rolled segments of topic "t" are in the remote tier and local retention has been applied.
-func (c realCluster) moved() {
+// awaitOffload waits until the rolled segments of topic "t" are in the remote tier and local retention has been
+// applied.
+func (c realCluster) awaitOffload() {
 	c.t.Helper()
-	c.AwaitSegments(c.t, "t", 0, filledClosed)
+	c.AwaitSegments(c.t, "t", 0, filledRolled)
 	c.AwaitOffsets(c.t, "t", 0, func(o kafkatest.Offsets) bool { return o.EarliestLocal == filledLocal })
-	c.intact()
+	c.expectAllRecords()
 }
 
-// intact asserts that every record can be read.
-func (c realCluster) intact() {
+// expectAllRecords asserts that every record can be read.
+func (c realCluster) expectAllRecords() {
 	c.t.Helper()
 	if n := c.ConsumeAll(c.t, "t"); n != filledRecords {
 		c.t.Errorf("read %d records", n)
@@ -53,19 +54,19 @@ func TestRealTiered_DeletesRemoteDataOnlyWithConsent(t *testing.T) {
 	own := configured(smallSegments)
 	w.Converge(own + tiered(reference, smallLocal))
 	c.Produce(t, "t", filledRecords, filledBytes)
-	c.moved()
+	c.awaitOffload()
 
 	inConfig := configured(smallSegments + `, "remote.storage.enable" = true, "local.retention.bytes" = 1048576`)
 	w.ExpectError(inConfig+tiered(reference, smallLocal), titleTwoOwners)
 	w.Converge(inConfig + forget(tieredT))
 	w.Converge(own + tiered(reference, smallLocal))
-	c.intact()
+	c.expectAllRecords()
 
 	w.ExpectError(own+tiered(reference, "enabled = false"), titleConsent)
 	w.ExpectError(own, titleConsent)
 	w.Write(own + tiered(reference, smallLocal))
 	w.Destroy(tftest.Failure).Contains(t, titleConsent)
-	c.intact()
+	c.expectAllRecords()
 
 	w.Write(own + tiered(reference, "enabled = false"+consents))
 	w.Apply(tftest.Success).Contains(t, "Warning: "+titleDeletes)
@@ -116,8 +117,8 @@ var tieredRules = []map[string]string{
 	{"remote.storage.enable": "true", "remote.copy.lag.ms": "604800001"},
 }
 
-// refusedTopic extracts the resource label from each error of a plan.
-var refusedTopic = regexp.MustCompile(`Error: [^"]*? with kafkastorage_topic\.(\w+),`)
+// rejectedTopic extracts the resource label from each error of a plan.
+var rejectedTopic = regexp.MustCompile(`Error: [^"]*? with kafkastorage_topic\.(\w+),`)
 
 // Offline validation must reject exactly what the brokers of each version reject.
 func TestRealTiered_RulesMatchEachKafkaVersion(t *testing.T) {
@@ -151,7 +152,7 @@ func TestRealTiered_RulesMatchEachKafkaVersion(t *testing.T) {
 			head := providerBlock(c.Bootstrap(), "plan_validation = \"offline\"\n  advice = false")
 			w := tftest.NewWorkspace(t, head+configuration)
 			var got []string
-			for _, refused := range refusedTopic.FindAllStringSubmatch(w.Plan(tftest.Failure).Flat(), -1) {
+			for _, refused := range rejectedTopic.FindAllStringSubmatch(w.Plan(tftest.Failure).Flat(), -1) {
 				got = append(got, refused[1])
 			}
 

@@ -114,14 +114,14 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 		return
 	}
 
-	config.fillCreated(c, topic)
+	config.setComputed(c, topic)
 	resp.Diagnostics.Append(saveClusterID(ctx, resp.Private, c)...)
 	resp.Diagnostics.Append(identify(ctx, resp.Identity, c, config.Name)...)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &config)...)
 }
 
-// fillCreated sets the attributes that were unknown until the topic was created.
-func (m *topicModel) fillCreated(c *cluster, topic kafka.Topic) {
+// setComputed sets the attributes that were unknown until the topic was created.
+func (m *topicModel) setComputed(c *cluster, topic kafka.Topic) {
 	m.ID, m.TopicID = types.StringValue(topic.Name), types.StringValue(topic.ID)
 	if m.Partitions.IsUnknown() {
 		m.Partitions = types.Int64Value(topic.Partitions)
@@ -134,11 +134,12 @@ func (m *topicModel) fillCreated(c *cluster, topic kafka.Topic) {
 	}
 }
 
-// takesOver reports whether the resource manages an override of an adopted topic. Managed overrides that config omits
+// managesAfterAdoption reports whether the resource manages an override of an adopted topic. Managed overrides that
+// config omits
 // are removed during adoption, because the next plan would remove them anyway.
-func takesOver(key string, wanted topicconfig.Settings) bool {
+func managesAfterAdoption(key string, wanted topicconfig.Settings) bool {
 	_, listed := wanted[key]
-	return listed || manages(key, wanted, false)
+	return listed || managesUnlisted(key, wanted, false)
 }
 
 // mayAdopt is false for a protected topic that was created after the snapshot, because no plan has checked whether the
@@ -157,15 +158,15 @@ func (r *topicResource) adopt(ctx context.Context, c *cluster, config *topicMode
 	}
 
 	wanted := config.topic()
-	held := &plan.Topic{
+	prior := &plan.Topic{
 		Name:              name,
 		Partitions:        live.Partitions,
 		ReplicationFactor: live.ReplicationFactor,
 		Settings:          live.Overrides(),
 	}
-	maps.DeleteFunc(held.Settings, func(key, _ string) bool { return !takesOver(key, wanted.Settings) })
+	maps.DeleteFunc(prior.Settings, func(key, _ string) bool { return !managesAfterAdoption(key, wanted.Settings) })
 
-	for _, step := range c.Diff(held, wanted).Steps() {
+	for _, step := range c.Diff(prior, wanted).Steps() {
 		if err := r.write(ctx, name, step); err != nil {
 			return kafka.Topic{}, err
 		}
@@ -214,13 +215,13 @@ func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp
 	default:
 		state.loadClusterID(ctx, req.Private)
 		topic.ID = s.guard.refreshID(ctx, c, &state, resp)
-		if had := state.ReplicationFactor.ValueInt64(); had > 0 && had != topic.ReplicationFactor &&
+		if prior := state.ReplicationFactor.ValueInt64(); prior > 0 && prior != topic.ReplicationFactor &&
 			s.moving(ctx, topic.Name) {
-			topic.ReplicationFactor = had // during a reassignment, metadata lists both old and new replicas
+			topic.ReplicationFactor = prior // during a reassignment, metadata lists both old and new replicas
 		}
 
 		before := state
-		state.fill(c, topic)
+		state.refresh(c, topic)
 		if !reflect.DeepEqual(state, before) {
 			resp.Diagnostics.Append(resp.State.Set(ctx, &state)...)
 		}
@@ -257,7 +258,7 @@ func (r *topicResource) Update(ctx context.Context, req resource.UpdateRequest, 
 			return
 		}
 		s.reporter.recordChange(ctx, "changed", config.name())
-		state.apply(step, config)
+		state.recordStep(step, config)
 	}
 
 	if !config.TopicID.Equal(state.TopicID) { // the plan adopts a different topic of the same name
@@ -267,8 +268,8 @@ func (r *topicResource) Update(ctx context.Context, req resource.UpdateRequest, 
 	resp.Diagnostics.Append(resp.State.Set(ctx, &config)...)
 }
 
-// apply records a completed step in the state.
-func (m *topicModel) apply(step plan.Step, config topicModel) {
+// recordStep records a completed step in the state.
+func (m *topicModel) recordStep(step plan.Step, config topicModel) {
 	switch {
 	case step.Partitions > 0:
 		m.Partitions = config.Partitions

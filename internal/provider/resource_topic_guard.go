@@ -36,7 +36,7 @@ func (g *topicGuard) checkNames(n *nameUse, what, before, after string) []proble
 	for _, name := range []string{before, after} {
 		if name != "" && n.use(name) {
 			g.session.replacements.retract(replacedTopic(name)) // the block was renamed, not tainted
-			return g.usedTwice(what, name)
+			return g.nameConflict(what, name)
 		}
 	}
 	return nil
@@ -46,8 +46,8 @@ const howToMove = "\n  moved {\n    from = OLD_ADDRESS\n    to   = NEW_ADDRESS\n
 	"If count indexes shifted, or two resources swapped names, use terraform state mv.\n" +
 	"To destroy everything: terraform destroy -refresh=false"
 
-// usedTwice returns the error for a name that two resources use. Only the first one includes the full fix.
-func (g *topicGuard) usedTwice(what, name string) []problem.Problem {
+// nameConflict returns the error for a name that two resources use. Only the first one includes the full fix.
+func (g *topicGuard) nameConflict(what, name string) []problem.Problem {
 	found := problem.Errorf("name", "Topic is managed by two resources",
 		"One resource could delete the %s %q while another one manages it.\n"+
 			"If its block, module or key was renamed, add a moved block and plan again.", what, name)
@@ -64,7 +64,7 @@ func (g *topicGuard) checkNew(ctx context.Context, before, after string) []probl
 		return nil
 	}
 	if before != "" {
-		return g.usedTwice("topic", after)
+		return g.nameConflict("topic", after)
 	}
 
 	// Terraform passes no private state when it deletes a tainted resource, so Delete cannot compare cluster IDs.
@@ -127,29 +127,29 @@ func (g *topicGuard) checkCollision(name string) []problem.Problem {
 			"underscores. Rename one of them.", name, other)}
 }
 
-// checkCurrent rejects updating a topic that has drifted since the plan, because Terraform does not refresh during
+// checkDrift rejects updating a topic that has drifted since the plan, because Terraform does not refresh during
 // apply. It ignores the reservation and the replication factor, which the tiered storage resource or an earlier
 // reassignment can change.
-func (g *topicGuard) checkCurrent(c *cluster, state *topicModel) []problem.Problem {
+func (g *topicGuard) checkDrift(c *cluster, state *topicModel) []problem.Problem {
 	live, isLive := c.snapshot.Topics[state.name()]
 	switch {
 	case g.session.topics.wasRead(state.name()):
 		return nil
 	case !isLive:
-		return planAgain(state.name(), "was deleted")
-	case state.isAnother(c):
-		return planAgain(state.name(), "was recreated")
+		return stalePlan(state.name(), "was deleted")
+	case state.isDifferentTopic(c):
+		return stalePlan(state.name(), "was recreated")
 	}
 
 	now := *state
-	now.fill(c, live)
-	had, has := state.topic(), now.topic()
+	now.refresh(c, live)
+	prior, current := state.topic(), now.topic()
 	var changed []string
-	if has.Partitions != had.Partitions {
-		changed = append(changed, fmt.Sprintf("partitions = %d", has.Partitions))
+	if current.Partitions != prior.Partitions {
+		changed = append(changed, fmt.Sprintf("partitions = %d", current.Partitions))
 	}
 
-	settings := topicconfig.Diff(had.Settings, has.Settings)
+	settings := topicconfig.Diff(prior.Settings, current.Settings)
 	for _, key := range settings.Set.Keys() {
 		changed = append(changed, fmt.Sprintf("%q = %q", key, settings.Set[key]))
 	}
@@ -161,10 +161,10 @@ func (g *topicGuard) checkCurrent(c *cluster, state *topicModel) []problem.Probl
 	if changed == nil {
 		return nil
 	}
-	return planAgain(state.name(), "now has "+strings.Join(changed, ", "))
+	return stalePlan(state.name(), "now has "+strings.Join(changed, ", "))
 }
 
-func planAgain(name, what string) []problem.Problem {
+func stalePlan(name, what string) []problem.Problem {
 	return []problem.Problem{problem.Errorf("name", "Topic has changed since the plan",
 		"Topic %q %s. Plan again, without -refresh=false, so that Terraform detects the drift.", name, what)}
 }
@@ -186,15 +186,15 @@ func (g *topicGuard) checkDelete(ctx context.Context, c *cluster, state *topicMo
 	if c == nil {
 		return nil
 	}
-	if state.isAnother(c) {
-		return g.notInState(c, name)
+	if state.isDifferentTopic(c) {
+		return g.identityMismatch(c, name)
 	}
 
 	return append(c.CheckDelete(name), g.checkDeletePermission(ctx, c, name)...)
 }
 
-// notInState returns the error for deleting a different topic of the same name.
-func (g *topicGuard) notInState(c *cluster, name string) []problem.Problem {
+// identityMismatch returns the error for deleting a different topic of the same name.
+func (g *topicGuard) identityMismatch(c *cluster, name string) []problem.Problem {
 	found := problem.Errorf("", "Topic identity does not match the state",
 		"Topic %q in cluster %s is not the topic that this state manages, so the provider does not delete it.",
 		name, c.snapshot.ClusterID)

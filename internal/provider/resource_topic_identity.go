@@ -56,8 +56,8 @@ func saveClusterID(ctx context.Context, private privateState, c *cluster) diag.D
 	return setPrivateString(ctx, private, clusterIDKey, c.snapshot.ClusterID)
 }
 
-// isAnother reports whether the cluster has a topic of this name that is not the one in the state.
-func (m *topicModel) isAnother(c *cluster) bool {
+// isDifferentTopic reports whether the cluster has a topic of this name that is not the one in the state.
+func (m *topicModel) isDifferentTopic(c *cluster) bool {
 	live, exists := c.snapshot.Topics[m.name()]
 	if id := m.TopicID.ValueString(); id != "" && live.ID != "" {
 		return id != live.ID
@@ -71,7 +71,7 @@ func (m *topicModel) isAnother(c *cluster) bool {
 // until an apply adopts that topic: a destroy also starts with a refresh, and must not delete it.
 func (g *topicGuard) refreshID(ctx context.Context, c *cluster, state *topicModel, resp *resource.ReadResponse) string {
 	live := c.snapshot.Topics[state.name()]
-	if !state.isAnother(c) {
+	if !state.isDifferentTopic(c) {
 		resp.Diagnostics.Append(saveClusterID(ctx, resp.Private, c)...)
 		return live.ID
 	}
@@ -85,9 +85,9 @@ func (g *topicGuard) refreshID(ctx context.Context, c *cluster, state *topicMode
 	return state.TopicID.ValueString()
 }
 
-// takeNewID plans to adopt the different topic that a refresh found, and reports whether there is one.
-func (m *topicModel) takeNewID(ctx context.Context, req resource.ModifyPlanRequest, c *cluster) bool {
-	if m == nil || !m.isAnother(c) {
+// adoptNewID plans to adopt the different topic that a refresh found, and reports whether there is one.
+func (m *topicModel) adoptNewID(ctx context.Context, req resource.ModifyPlanRequest, c *cluster) bool {
+	if m == nil || !m.isDifferentTopic(c) {
 		return false
 	}
 

@@ -119,8 +119,8 @@ func (m *topicModel) setReservation(reserved reservation.Reservation) {
 	m.ReservedBytes, m.ReservationSummary = tfvalue.Amount(reserved.Amount()), types.StringValue(reserved.String())
 }
 
-// fill updates the model from an existing topic.
-func (m *topicModel) fill(c *cluster, topic kafka.Topic) {
+// refresh updates the model from an existing topic.
+func (m *topicModel) refresh(c *cluster, topic kafka.Topic) {
 	imported := m.Partitions.IsNull()
 	m.ID, m.Name, m.TopicID = types.StringValue(topic.Name), types.StringValue(topic.Name), types.StringValue(topic.ID)
 	m.Partitions = types.Int64Value(topic.Partitions)
@@ -134,7 +134,7 @@ func (m *topicModel) fill(c *cluster, topic kafka.Topic) {
 // mergeConfig refreshes config from the topic's overrides. To avoid spurious diffs, it preserves the spelling of
 // equivalent values, null elements, and the difference between a null and an empty map.
 func mergeConfig(prior types.Map, topic kafka.Topic, imported bool) types.Map {
-	written, _ := settingsOf(prior)
+	configured, _ := settingsOf(prior)
 	elements := map[string]attr.Value{}
 	for key, element := range prior.Elements() {
 		if element.IsNull() {
@@ -143,11 +143,12 @@ func mergeConfig(prior types.Map, topic kafka.Topic, imported bool) types.Map {
 	}
 
 	for key, entry := range topic.Entries {
-		value, listed := written[key]
+		value, listed := configured[key]
 		switch {
 		case listed && entry.HidesOverride(key, value):
 			elements[key] = types.StringValue(value)
-		case !entry.Override || !listed && (entry.ReadOnly || entry.Sensitive || !manages(key, written, imported)):
+		case !entry.Override || !listed && (entry.ReadOnly || entry.Sensitive ||
+			!managesUnlisted(key, configured, imported)):
 			// The setting is inherited or managed elsewhere.
 		case entry.Sensitive, topicconfig.Equal(key, value, entry.Value),
 			topicconfig.EqualAs(entry.Type, key, value, entry.Value):
@@ -163,17 +164,18 @@ func mergeConfig(prior types.Map, topic kafka.Topic, imported bool) types.Map {
 	return types.MapValueMust(types.StringType, elements)
 }
 
-// manages reports whether an override that config omits counts as drift. Replication throttles belong to whoever runs a
+// managesUnlisted reports whether an override that config omits counts as drift. Replication throttles belong to
+// whoever runs a
 // reassignment. Tiered storage settings belong to the tiered storage resource, unless config lists
 // remote.storage.enable.
-func manages(key string, written topicconfig.Settings, imported bool) bool {
+func managesUnlisted(key string, configured topicconfig.Settings, imported bool) bool {
 	switch {
 	case key == topicconfig.LeaderThrottledReplicas, key == topicconfig.FollowerThrottledReplicas:
 		return false
 	case slices.Contains(topicconfig.DeleteOnDisableKeys(), key):
 		return false
 	case slices.Contains(topicconfig.TieredKeys(), key):
-		_, tiered := written[topicconfig.RemoteStorageEnable]
+		_, tiered := configured[topicconfig.RemoteStorageEnable]
 		return imported || tiered
 	}
 

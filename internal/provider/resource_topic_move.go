@@ -12,9 +12,10 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 )
 
-// movable lists the resource types that a moved block can convert, with their attributes for the topic name and
+// topicMoveSources lists the resource types that a moved block can convert, with their attributes for the topic name
+// and
 // deletion protection.
-var movable = map[string]struct{ name, protection string }{
+var topicMoveSources = map[string]struct{ name, protection string }{
 	// https://registry.terraform.io/providers/Mongey/kafka/latest/docs/resources/topic
 	"kafka_topic": {name: "name"},
 	// https://registry.terraform.io/providers/hashicorp/aws/latest/docs/resources/msk_topic
@@ -40,7 +41,7 @@ func (r *topicResource) MoveState(context.Context) []resource.StateMover {
 // is of no use, because SDKv2 state does not distinguish an empty map from null. The source provider's address is
 // ignored, to support mirrors and forks. If no state is set, the framework reports an unsupported move.
 func moveTopic(ctx context.Context, req resource.MoveStateRequest, resp *resource.MoveStateResponse) {
-	source := movable[req.SourceTypeName]
+	source := topicMoveSources[req.SourceTypeName]
 	var old map[string]any
 	_ = json.Unmarshal(req.SourceRawState.JSON, &old)
 	name, _ := old[source.name].(string)

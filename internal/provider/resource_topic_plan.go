@@ -128,7 +128,7 @@ func (p *topicPlanner) planCreateOrUpdate(ctx context.Context) {
 		return
 	}
 
-	hasNewID := p.state.takeNewID(ctx, p.req, p.cluster)
+	hasNewID := p.state.adoptNewID(ctx, p.req, p.cluster)
 	before, configured := p.priorTopic(), p.config.topic()
 	change := p.cluster.Diff(before, p.cluster.Complete(before, configured))
 	p.config.complete(p.state, change.After)
@@ -164,7 +164,7 @@ func (p *topicPlanner) planNoOp(ctx context.Context, change plan.Change, hasNewI
 // planChange checks a change against the rules, the storage limit and the brokers, and reports data loss.
 func (p *topicPlanner) planChange(ctx context.Context, change plan.Change, hasUnknownValues bool) {
 	s, c := p.session, p.cluster
-	if p.state != nil && !p.report(s.guard.checkCurrent(c, p.state)) {
+	if p.state != nil && !p.report(s.guard.checkDrift(c, p.state)) {
 		return
 	}
 	if !p.report(c.Check(change)) {
@@ -226,7 +226,7 @@ func (p *topicPlanner) priorTopic() *plan.Topic {
 	}
 
 	wanted, _ := settingsOf(p.config.Config)
-	return p.cluster.Held(name, func(key string) bool { return takesOver(key, wanted) })
+	return p.cluster.Held(name, func(key string) bool { return managesAfterAdoption(key, wanted) })
 }
 
 // register makes the change visible to the other resources of the plan, and rejects conflicts with them.

@@ -82,9 +82,9 @@ func TestTopic_ValidatesNamesAndValuesOffline(t *testing.T) {
 	}
 }
 
-// declaring starts a fake cluster that lists Kafka's settings and the given ones. It creates one topic, because
+// fakeWithSettings starts a fake cluster that lists Kafka's settings and the given ones. It creates one topic, because
 // settings can only be listed for a topic.
-func declaring(t *testing.T, settings map[string]kafkatest.FakeSetting) *kafkatest.Fake {
+func fakeWithSettings(t *testing.T, settings map[string]kafkatest.FakeSetting) *kafkatest.Fake {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Settings: settings})
 	fake.CreateTopic(t, "there", 1, nil)
@@ -94,7 +94,7 @@ func declaring(t *testing.T, settings map[string]kafkatest.FakeSetting) *kafkate
 // The cluster's list of settings takes precedence over the built-in table. Only changed settings are checked.
 func TestTopicConfig_ChecksKeysAgainstCluster(t *testing.T) {
 	t.Parallel()
-	fake := declaring(t, map[string]kafkatest.FakeSetting{
+	fake := fakeWithSettings(t, map[string]kafkatest.FakeSetting{
 		"vendor.tiers": {Type: "INT", Default: "1"}, "vendor.schema": {Type: "BOOLEAN"},
 	})
 	w := tftest.WithProvider(t, plainKafka(fake))
@@ -104,7 +104,7 @@ func TestTopicConfig_ChecksKeysAgainstCluster(t *testing.T) {
 	alter(t, fake, "t", map[string]string{"vendor.tiers": "02", "vendor.schema": "true"})
 	w.Plan(tftest.NoChanges)
 
-	forgetful := declaring(t, map[string]kafkatest.FakeSetting{"vendor.other": {}})
+	forgetful := fakeWithSettings(t, map[string]kafkatest.FakeSetting{"vendor.other": {}})
 	forgetful.CreateTopic(t, "t", 1, fake.Overrides("t"))
 	w.Header = plainKafka(forgetful)
 	w.Write(configured(`"vendor.tiers" = 2, "vendor.schema" = "TRUE", "retention.ms" = 604800001`))
@@ -114,7 +114,7 @@ func TestTopicConfig_ChecksKeysAgainstCluster(t *testing.T) {
 // Brokers do not return sensitive values. The state keeps the configured value, which is only resent if it changes.
 func TestTopicConfig_SensitiveValuesNeverDrift(t *testing.T) {
 	t.Parallel()
-	fake := declaring(t, map[string]kafkatest.FakeSetting{
+	fake := fakeWithSettings(t, map[string]kafkatest.FakeSetting{
 		"vendor.secret": {Type: "PASSWORD", Sensitive: true}, "vendor.token": {Type: "PASSWORD", Sensitive: true},
 	})
 	w := tftest.WithProvider(t, plainKafka(fake))

@@ -20,7 +20,7 @@ import (
 func TestRealTopic_Lifecycle(t *testing.T) {
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
-	w.Converge(bare)
+	w.Converge(minimalTopic)
 	c.sets("t", map[string]string{})
 	w.ExpectState(topicT, map[string]string{
 		"partitions": "1", "replication_factor": "3", "config": "null", "reserved_bytes": "5020581888",

@@ -21,15 +21,15 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// bare is a topic that uses only the cluster's defaults.
-const bare = "resource \"kafkastorage_topic\" \"t\" {\n  name = \"t\"\n}\n"
+// minimalTopic is a topic that uses only the cluster's defaults.
+const minimalTopic = "resource \"kafkastorage_topic\" \"t\" {\n  name = \"t\"\n}\n"
 
 // With the Event Streams defaults, one replica of a partition reserves 1673527296 bytes.
 func TestTopic_Lifecycle(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, plainKafka(fake))
-	w.Converge(bare)
+	w.Converge(minimalTopic)
 	w.ExpectState(topicT, map[string]string{
 		"id": `"t"`, "config": "null", "partitions": "1", "replication_factor": "3", "reserved_bytes": "5020581888",
 	})
@@ -42,7 +42,7 @@ func TestTopic_Lifecycle(t *testing.T) {
 		`- "segment.ms" = "300000"`, "Warning: "+titleKeysMove)
 	w.Apply(tftest.Success)
 	sets(t, fake, "t", map[string]string{"retention.bytes": "53687091200"})
-	w.Converge(bare) // omitting partitions keeps all 4
+	w.Converge(minimalTopic) // omitting partitions keeps all 4
 	sets(t, fake, "t", nil)
 	w.Destroy(tftest.Success)
 	if fake.Has("t") {
@@ -212,9 +212,10 @@ func TestTopic_Adoption(t *testing.T) {
 	sets(t, fake, "t", map[string]string{"retention.ms": "700000"})
 }
 
-// movable applies a topic with one replica on a fake cluster that supports reassignments. Partition 0 is on broker 0,
+// reassignableTopic applies a topic with one replica on a fake cluster that supports reassignments. Partition 0 is on
+// broker 0,
 // and partition 1 on broker 1.
-func movable(t *testing.T) (*tftest.Workspace, *kafkatest.FakeMoves) {
+func reassignableTopic(t *testing.T) (*tftest.Workspace, *kafkatest.FakeMoves) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	moves := fake.Moves(t)
@@ -234,7 +235,7 @@ func replicated(factor int, more string) string {
 
 func TestTopicReplicas_ChangeInPlace(t *testing.T) {
 	t.Parallel()
-	w, moves := movable(t)
+	w, moves := reassignableTopic(t)
 	before := w.StateOf(topicT)
 	w.ExpectError(replicated(4, ""), titleReplicas, "at most 3")
 	for _, factor := range []int{3, 2} {
@@ -253,7 +254,7 @@ func TestTopicReplicas_ChangeInPlace(t *testing.T) {
 // begin.
 func TestTopicReplicas_ReassignmentIsNotDrift(t *testing.T) {
 	t.Parallel()
-	w, moves := movable(t)
+	w, moves := reassignableTopic(t)
 	moves.Last(-1)
 	moves.Begin("t", 0, 2)
 	w.Plan(tftest.NoChanges)
@@ -370,7 +371,7 @@ func TestTopicRead_KeepsTopicMissingFromOneBroker(t *testing.T) {
 // completes.
 func TestTopicReplicas_ResumesAfterInterruption(t *testing.T) {
 	t.Parallel()
-	w, moves := movable(t)
+	w, moves := reassignableTopic(t)
 	moves.Last(-1)
 	begun := make(chan struct{})
 	moves.OnMove(sync.OnceFunc(func() { close(begun) }))
@@ -455,7 +456,7 @@ func TestTopicCreate_SavesStateOfUnreadableTopic(t *testing.T) {
 func TestTopicCreate_SavesStateWhenInterrupted(t *testing.T) {
 	t.Parallel()
 	for _, cancelled := range []bool{false, true} {
-		w, applied, providers := creating(t)
+		w, applied, providers := startSlowCreate(t)
 		signal := os.Interrupt
 		if cancelled {
 			signal = syscall.SIGTERM
@@ -485,7 +486,7 @@ func TestTopicCreate_SavesStateWhenInterrupted(t *testing.T) {
 // The provider ignores SIGTERM, so it must notice when Terraform is killed.
 func TestProvider_ExitsWithTerraform(t *testing.T) {
 	t.Parallel()
-	_, applied, providers := creating(t)
+	_, applied, providers := startSlowCreate(t)
 	if err := applied.Command.Process.Kill(); err != nil {
 		t.Fatal(err)
 	}
@@ -506,8 +507,8 @@ func TestProvider_ExitsWithTerraform(t *testing.T) {
 	}
 }
 
-// creating starts an apply, and returns when the cluster has created topic "t" but has not responded yet.
-func creating(t *testing.T) (w *tftest.Workspace, applied *tftest.Process, providers []*os.Process) {
+// startSlowCreate starts an apply, and returns when the cluster has created topic "t" but has not responded yet.
+func startSlowCreate(t *testing.T) (w *tftest.Workspace, applied *tftest.Process, providers []*os.Process) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.Disturb(t, kafkatest.Disturbance{

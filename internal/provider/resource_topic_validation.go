@@ -67,7 +67,7 @@ func (v *brokerValidator) validateUpdate(ctx context.Context, c *cluster, change
 	}
 
 	for _, step := range change.Steps() {
-		if err := v.probe(ctx, change.After.Name, step); err != nil {
+		if err := v.validateStep(ctx, change.After.Name, step); err != nil {
 			return v.explain(err, "change", change)
 		}
 	}
@@ -124,8 +124,8 @@ func checkIgnoredSettings(c *cluster, change plan.Change) []problem.Problem {
 	return problems
 }
 
-// probe sends one step of an update as a validate-only request.
-func (v *brokerValidator) probe(ctx context.Context, name string, step plan.Step) error {
+// validateStep sends one step of an update as a validate-only request.
+func (v *brokerValidator) validateStep(ctx context.Context, name string, step plan.Step) error {
 	switch {
 	case step.Partitions > 0:
 		return v.session.client.ProbePartitions(ctx, name, step.Partitions)
@@ -155,20 +155,20 @@ func (v *brokerValidator) validateSettings(
 }
 
 // notValidated warns once that broker validation was skipped. The cause is nil if the credentials are read-only.
-func (v *brokerValidator) notValidated(answer error) []problem.Problem {
+func (v *brokerValidator) notValidated(cause error) []problem.Problem {
 	const title = "The cluster did not validate the whole plan"
 	if v.session.settings.PlanValidation == providerconfig.ValidateOffline || !v.session.reporter.isFirst(title) {
 		return nil
 	}
 
-	why := "The provider's principal has read-only access to topics."
-	if kafka.IsThrottled(answer) {
-		why = "The controller mutation quota (controller_mutation_rate) is exhausted."
-	} else if answer != nil {
-		why = sentence(answer)
+	reason := "The provider's principal has read-only access to topics."
+	if kafka.IsThrottled(cause) {
+		reason = "The controller mutation quota (controller_mutation_rate) is exhausted."
+	} else if cause != nil {
+		reason = sentence(cause)
 	}
 
-	detail := why + " The apply may still fail because of a broker policy or a missing permission.\n" +
+	detail := reason + " The apply may still fail because of a broker policy or a missing permission.\n" +
 		"To skip broker validation, set plan_validation = \"offline\"."
 	return []problem.Problem{{Severity: problem.Advice, Title: title, Detail: detail}}
 }

@@ -49,7 +49,7 @@ func TestServer_GivesAdviceAtPlanOnly(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		short := asking{partitions: 1, replicas: 1, ms: 3_600_000, bytes: -1}
+		short := topicSpec{partitions: 1, replicas: 1, ms: 3_600_000, bytes: -1}
 		answer, err := server.PlanResourceChange(t.Context(),
 			planRequest(t, schema.ResourceSchemas[topicKind], nil, "t", short))
 		if err != nil || len(answer.Diagnostics) != want {

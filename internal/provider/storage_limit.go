@@ -142,5 +142,6 @@ func (l *storageLimiter) deferToApply(name types.String) []problem.Problem {
 		return nil
 	}
 	return []problem.Problem{problem.Warnf("name", "Storage limit is checked during apply",
-		"%s depends on values that are not known yet. The apply checks its growth before changing it.", called(name))}
+		"%s depends on values that are not known yet. The apply checks its growth before changing it.",
+		called(name))}
 }

@@ -38,8 +38,8 @@ func newTopicFilter(prefix, regex types.String, includeInternal types.Bool) (top
 	return topicFilter{prefix.ValueString(), compiled, includeInternal.ValueBool()}, nil
 }
 
-// choose returns the names that match.
-func (f topicFilter) choose(c *cluster, names []string) []string {
+// apply returns the names that match.
+func (f topicFilter) apply(c *cluster, names []string) []string {
 	var chosen []string
 	for _, name := range names {
 		if strings.HasPrefix(name, f.prefix) && f.regex.MatchString(name) &&

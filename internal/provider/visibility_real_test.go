@@ -13,8 +13,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// teamRights lets a team manage topics that start with "app-", but not read disk usage.
-var teamRights = []kafkatest.Grant{
+// teamGrants lets a team manage topics that start with "app-", but not read disk usage.
+var teamGrants = []kafkatest.Grant{
 	{Operations: []string{"Create", "Alter", "AlterConfigs", "Delete"}, TopicPrefix: "app-"},
 	{Operations: []string{"DescribeConfigs"}},
 }
@@ -25,7 +25,7 @@ func TestRealVisibility_HiddenTopicsBlockOnlyGrowth(t *testing.T) {
 	c.create(kafkatest.RealTopic{
 		Name: "others", Partitions: 9, Settings: map[string]string{"retention.bytes": "1073741824"},
 	})
-	c.SetGrants(t, kafkatest.UserWriter, teamRights...)
+	c.SetGrants(t, kafkatest.UserWriter, teamGrants...)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 
 	one := topic("app-one", 1, "")
@@ -51,7 +51,7 @@ func TestRealVisibility_HiddenTopicsBlockOnlyGrowth(t *testing.T) {
 	w.Plan(tftest.Failure)
 
 	// The permissions that the error suggests must be sufficient.
-	c.SetGrants(t, kafkatest.UserWriter, append(teamRights[:2:2],
+	c.SetGrants(t, kafkatest.UserWriter, append(teamGrants[:2:2],
 		kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}, TopicPrefix: "*"})...)
 	w.Header = quota("")
 	w.Write(grown)
@@ -61,7 +61,7 @@ func TestRealVisibility_HiddenTopicsBlockOnlyGrowth(t *testing.T) {
 // The warning is as precise as the principal's permissions allow.
 func TestRealVisibility_DeletionReportsAmount(t *testing.T) {
 	c := freshSecure(t)
-	c.SetGrants(t, kafkatest.UserWriter, teamRights...)
+	c.SetGrants(t, kafkatest.UserWriter, teamGrants...)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 
 	one, empty := topic("app-one", 1, ""), topic("app-empty", 1, "")
@@ -73,7 +73,7 @@ func TestRealVisibility_DeletionReportsAmount(t *testing.T) {
 	c.SetGrants(
 		t,
 		kafkatest.UserWriter,
-		teamRights[0],
+		teamGrants[0],
 		kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}},
 	)
 
@@ -95,7 +95,7 @@ func TestRealVisibility_IncompletePermissionsFailPlan(t *testing.T) {
 		"--operation DescribeConfigs --topic 'app-new'": {"Create", "Describe"},
 		"": {"Create", "Describe", "DescribeConfigs"},
 	} {
-		c.SetGrants(t, kafkatest.UserWriter, teamRights[1], kafkatest.Grant{Operations: rights, TopicPrefix: "app-"},
+		c.SetGrants(t, kafkatest.UserWriter, teamGrants[1], kafkatest.Grant{Operations: rights, TopicPrefix: "app-"},
 			kafkatest.Grant{Operations: []string{"Alter", "DescribeConfigs"}, TopicPrefix: "other"})
 		code := tftest.Failure
 		if missing == "" {
@@ -105,7 +105,7 @@ func TestRealVisibility_IncompletePermissionsFailPlan(t *testing.T) {
 	}
 
 	// If no topic is visible, the permissions on the new topic show that the credentials are not read-only.
-	c.SetGrants(t, kafkatest.UserWriter, teamRights[1],
+	c.SetGrants(t, kafkatest.UserWriter, teamGrants[1],
 		kafkatest.Grant{Operations: []string{"Alter", "AlterConfigs", "Delete"}, TopicPrefix: "app-"})
 	w.Plan(tftest.Failure).Contains(t, "--operation Create --topic 'app-new'")
 }

@@ -26,12 +26,12 @@ func FitRetention(
 		return "", 0, false
 	}
 
-	limit, err := limitOf(platform, policy, topic.Settings, retention)
+	limit, err := sizeLimitOf(platform, policy, topic.Settings, retention)
 	if limit.tiered { // lowering only the local retention loses no data
 		local := topicconfig.Settings{topicconfig.LocalRetentionBytes: "0"}.Over(topic.Settings)
-		if own, err := limitOf(platform, policy, local, retention); err == nil &&
-			own.key == topicconfig.LocalRetentionBytes {
-			limit = own
+		if localLimit, err := sizeLimitOf(platform, policy, local, retention); err == nil &&
+			localLimit.key == topicconfig.LocalRetentionBytes {
+			limit = localLimit
 		}
 	}
 
@@ -39,11 +39,11 @@ func FitRetention(
 		return limit.key, 0, false
 	}
 
-	most := int64(math.MaxInt64 - 1)
+	maximum := int64(math.MaxInt64 - 1)
 	if limit.key == topicconfig.LocalRetentionBytes && retention >= 0 {
-		most = min(most, platform.mostLocal(retention))
+		maximum = min(maximum, platform.maxLocalRetention(retention))
 	}
-	bytes, ok = Largest(0, most, func(bytes int64) bool { return fits(limit.key, bytes) })
+	bytes, ok = Largest(0, maximum, func(bytes int64) bool { return fits(limit.key, bytes) })
 	return limit.key, bytes, ok
 }
 

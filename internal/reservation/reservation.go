@@ -94,28 +94,28 @@ func Of(platform Platform, topic Topic) (Reservation, error) {
 	if policy.Compact && !policy.Delete {
 		r.RetentionBytes = compactPartitionBytes
 		r.PerPartitionBytes = compactPartitionBytes
-		total := r.charge(big.NewInt(compactPartitionBytes))
+		total := r.total(big.NewInt(compactPartitionBytes))
 		r.ReservedBytes, r.Unbounded = total.Int64(), !total.IsInt64()
 		return r, nil
 	}
 
-	retention, segment, index, err := sizes(topic.Settings)
+	retention, segment, index, err := parseSizes(topic.Settings)
 	if err != nil {
 		return Reservation{}, fmt.Errorf("reading the settings: %w", err)
 	}
 
-	limit, err := limitOf(platform, policy, topic.Settings, retention)
+	limit, err := sizeLimitOf(platform, policy, topic.Settings, retention)
 	if err != nil {
 		return Reservation{}, fmt.Errorf("reading the settings: %w", err)
 	}
 
 	r.Tiered, r.Limit = limit.tiered, limit.key
 	if limit.tiered {
-		r.Remote = remote(policy, topic.Partitions, retention, segment)
+		r.Remote = remoteSize(policy, topic.Partitions, retention, segment)
 	}
 
 	r.limit = max(limit.bytes, -1)
-	if sized, fits := r.perPartition(limit.bytes, segment, index); fits && limit.key != "" && limit.bytes >= 0 {
+	if sized, fits := r.withSizes(limit.bytes, segment, index); fits && limit.key != "" && limit.bytes >= 0 {
 		return sized, nil
 	}
 
@@ -129,13 +129,13 @@ func SegmentCount(retention, segment int64) int64 {
 	return retention/segment + 1
 }
 
-// perPartition returns r with all sizes computed, or false if the total overflows an int64.
-func (r Reservation) perPartition(retention, segment, index int64) (Reservation, bool) {
+// withSizes returns r with all sizes computed, or false if the total overflows an int64.
+func (r Reservation) withSizes(retention, segment, index int64) (Reservation, bool) {
 	segments := SegmentCount(retention, segment)
 	indexes := new(big.Int).Mul(big.NewInt(2*index), big.NewInt(segments))
 	sum := new(big.Int).Add(big.NewInt(retention), big.NewInt(segment))
 	sum.Add(sum, indexes)
-	total := r.charge(sum)
+	total := r.total(sum)
 
 	r.Segments = segments
 	r.RetentionBytes = retention
@@ -147,13 +147,13 @@ func (r Reservation) perPartition(retention, segment, index int64) (Reservation,
 	return r, total.IsInt64()
 }
 
-// charge multiplies the size of one partition by the partitions and the counted replicas.
-func (r Reservation) charge(perPartition *big.Int) *big.Int {
+// total multiplies the size of one partition by the partitions and the counted replicas.
+func (r Reservation) total(perPartition *big.Int) *big.Int {
 	total := new(big.Int).Mul(perPartition, big.NewInt(r.Partitions))
 	return total.Mul(total, big.NewInt(r.Copies))
 }
 
-func sizes(settings topicconfig.Settings) (retention, segment, index int64, err error) {
+func parseSizes(settings topicconfig.Settings) (retention, segment, index int64, err error) {
 	if retention, err = settings.Integer(topicconfig.RetentionBytes); err != nil {
 		return 0, 0, 0, err
 	}
@@ -168,10 +168,10 @@ func sizes(settings topicconfig.Settings) (retention, segment, index int64, err 
 }
 
 // atLeast parses an integer setting with a minimum, below which the formula would divide by zero or go negative.
-func atLeast(settings topicconfig.Settings, key string, least int64) (int64, error) {
+func atLeast(settings topicconfig.Settings, key string, minimum int64) (int64, error) {
 	n, err := settings.Integer(key)
-	if err == nil && n < least {
-		err = &topicconfig.InvalidError{Key: key, Value: settings[key], Want: fmt.Sprintf("at least %d", least)}
+	if err == nil && n < minimum {
+		err = &topicconfig.InvalidError{Key: key, Value: settings[key], Want: fmt.Sprintf("at least %d", minimum)}
 	}
 	return n, err
 }

@@ -184,8 +184,9 @@ func TestString_ShowsCalculation(t *testing.T) {
 
 // genTopic draws sizes of every order of magnitude.
 func genTopic(t *rapid.T) reservation.Topic {
-	size := func(name string, least, most int64) int64 {
-		return max(least, rapid.Int64Range(least, most).Draw(t, name)>>rapid.IntRange(0, 40).Draw(t, name+" shift"))
+	size := func(name string, minimum, maximum int64) int64 {
+		return max(minimum, rapid.Int64Range(minimum, maximum).Draw(t, name)>>rapid.IntRange(0, 40).Draw(t,
+			name+" shift"))
 	}
 	policy := rapid.SampledFrom([]string{
 		"delete", "delete", "compact", "compact,delete", "delete, compact", " delete,compact ",

@@ -12,20 +12,20 @@ import (
 
 // String returns the calculation on one line, with exact sizes. It is stored in the state as reservation_summary.
 func (r Reservation) String() string {
-	return r.local() + r.remote()
+	return r.describeLocal() + r.describeRemote()
 }
 
-func (r Reservation) local() string {
+func (r Reservation) describeLocal() string {
 	switch {
 	case r.Unbounded && r.Limit == "":
 		return "no size limit: an empty cleanup.policy deletes nothing"
 	case r.Unbounded:
 		return fmt.Sprintf("no size limit: %s = %d", r.Limit, r.limit)
 	}
-	return fmt.Sprintf("%s%s = %s", r.counts(), r.partition(), exact(r.ReservedBytes))
+	return fmt.Sprintf("%s%s = %s", r.describeCounts(), r.describePartition(), formatExact(r.ReservedBytes))
 }
 
-func (r Reservation) remote() string {
+func (r Reservation) describeRemote() string {
 	bytes, bounded := r.Remote.Bounded()
 	switch {
 	case !r.Tiered:
@@ -33,15 +33,15 @@ func (r Reservation) remote() string {
 	case !bounded:
 		return "; remote tier without a size limit"
 	}
-	return fmt.Sprintf("; remote tier %s, one copy", exact(bytes))
+	return fmt.Sprintf("; remote tier %s, one copy", formatExact(bytes))
 }
 
-func exact(bytes int64) string {
+func formatExact(bytes int64) string {
 	return fmt.Sprintf("%d bytes (%s)", bytes, units.Readable(big.NewInt(bytes)))
 }
 
-// counts formats the multipliers, as in "3 partitions × 2 replicas × ".
-func (r Reservation) counts() string {
+// describeCounts formats the multipliers, as in "3 partitions × 2 replicas × ".
+func (r Reservation) describeCounts() string {
 	text := units.Count(r.Partitions, "partition") + " × "
 	if r.Copies > 1 {
 		text += units.Count(r.Copies, "replica") + " × "
@@ -49,8 +49,8 @@ func (r Reservation) counts() string {
 	return text
 }
 
-// partition formats the calculation for one partition.
-func (r Reservation) partition() string {
+// describePartition formats the calculation for one partition.
+func (r Reservation) describePartition() string {
 	if r.Policy.Compact && !r.Policy.Delete {
 		return fmt.Sprintf("%d (cleanup.policy compact)", compactPartitionBytes)
 	}

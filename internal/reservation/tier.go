@@ -9,8 +9,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// followTotal makes local retention equal to the total retention (LogConfig.java, Apache Kafka 4.4).
-const followTotal = -2
+// sameAsTotal makes local retention equal to the total retention (LogConfig.java, Apache Kafka 4.4).
+const sameAsTotal = -2
 
 // sizeLimit is the setting that limits a topic's size on the brokers.
 type sizeLimit struct {
@@ -20,10 +20,11 @@ type sizeLimit struct {
 	fixed  bool   // the key's value cannot be changed alone
 }
 
-// limitOf returns the topic's size limit. That is local.retention.bytes for a tiered topic, unless it is -2 or copying
+// sizeLimitOf returns the topic's size limit. That is local.retention.bytes for a tiered topic, unless it is -2 or
+// copying
 // is disabled (UnifiedLog.java, Apache Kafka 4.4). retention.bytes only applies if the policy includes delete
 // (KIP-1161).
-func limitOf(
+func sizeLimitOf(
 	platform Platform, policy topicconfig.Policy, settings topicconfig.Settings, retention int64,
 ) (sizeLimit, error) {
 	total := sizeLimit{key: topicconfig.RetentionBytes, bytes: retention}
@@ -37,37 +38,39 @@ func limitOf(
 	}
 
 	total.tiered = true
-	stopped, err := isTrue(settings, topicconfig.RemoteLogCopyDisable)
+	copyDisabled, err := isTrue(settings, topicconfig.RemoteLogCopyDisable)
 	if err != nil {
 		return sizeLimit{}, err
 	}
 
-	local := int64(followTotal)
+	local := int64(sameAsTotal)
 	if _, set := settings[topicconfig.LocalRetentionBytes]; set {
 		if local, err = settings.Integer(topicconfig.LocalRetentionBytes); err != nil {
 			return sizeLimit{}, err
 		}
 	}
-	if stopped || local == followTotal {
-		total.fixed = local != followTotal
+	if copyDisabled || local == sameAsTotal {
+		total.fixed = local != sameAsTotal
 		return total, nil
 	}
 
 	return sizeLimit{tiered: true, key: topicconfig.LocalRetentionBytes, bytes: local}, nil
 }
 
-// mostLocal returns the largest valid local retention. Kafka allows it to equal the total, but Amazon MSK does not (MSK
+// maxLocalRetention returns the largest valid local retention. Kafka allows it to equal the total, but Amazon MSK does
+// not (MSK
 // Developer Guide, topic-level configuration of tiered storage).
-func (p Platform) mostLocal(total int64) int64 {
+func (p Platform) maxLocalRetention(total int64) int64 {
 	if p == MSK {
 		return total - 1
 	}
 	return total
 }
 
-// remote returns the maximum size in the remote tier, which stores one copy. Size-based retention counts data in both
+// remoteSize returns the maximum size in the remote tier, which stores one copy. Size-based retention counts data in
+// both
 // tiers once, and stops less than one segment above retention.bytes (RemoteLogManager.java, Apache Kafka 4.4).
-func remote(policy topicconfig.Policy, partitions, retention, segment int64) Amount {
+func remoteSize(policy topicconfig.Policy, partitions, retention, segment int64) Amount {
 	sum := new(big.Int).Add(big.NewInt(retention), big.NewInt(segment))
 	sum.Mul(sum, big.NewInt(partitions))
 	if retention < 0 || !policy.Delete || !sum.IsInt64() {

@@ -20,7 +20,7 @@ const (
 	dayMs      = 24 * 60 * 60 * 1000
 	dailyRunMs = 4 * 60 * 60 * 1000
 	// The documentation only says "periodically", so this assumes Kafka's default interval.
-	apsaraRoundMs = 5 * 60 * 1000
+	apsaraCheckIntervalMs = 5 * 60 * 1000
 
 	periodicPercent, oldestPercent = 75, 85
 )
@@ -30,22 +30,22 @@ func (e engine) runsDaily() bool {
 	return e.ApsaraMQ != nil && e.ApsaraMQ.DiskUsedPercent < periodicPercent
 }
 
-// deleteByDisk schedules the deletion of a segment under ApsaraMQ's rules.
-func (e engine) deleteByDisk(l *life) {
+// scheduleApsaraMQ schedules the deletion of a segment under ApsaraMQ's rules.
+func (e engine) scheduleApsaraMQ(l *lifecycle) {
 	if l.at[Closed] == Never {
 		return
 	}
 
-	due, why := e.due(l, e.Rules.RetentionMs, Limit{})
+	due, reason := e.expiry(l, e.Rules.RetentionMs, Limit{})
 	switch {
 	case e.ApsaraMQ.DiskUsedPercent >= oldestPercent:
-		due, why = e.round(l.at[Closed], apsaraRoundMs), ByDisk
+		due, reason = e.nextRun(l.at[Closed], apsaraCheckIntervalMs), ByDisk
 	case !e.runsDaily():
-		due = e.round(due, apsaraRoundMs)
+		due = e.nextRun(due, apsaraCheckIntervalMs)
 	case due != Never:
 		run := dailyRunMs - e.ApsaraMQ.UTCOffsetMs
 		due = plus(due, ((run-due)%dayMs+dayMs)%dayMs)
 	}
 
-	l.at[DeletedLocally], l.why[DeletedLocally] = due, why
+	l.at[DeletedLocally], l.reason[DeletedLocally] = due, reason
 }

@@ -24,8 +24,8 @@ type logSegment struct {
 	copied, leftBroker, leftRemote bool
 }
 
-// over reports whether segment i has expired by time or by size.
-func (b *broker) over(i int, now int64, age, size retention.Limit) bool {
+// isExpired reports whether segment i has expired by time or by size.
+func (b *broker) isExpired(i int, now int64, age, size retention.Limit) bool {
 	behind := int64(0)
 	for _, s := range b.segments[i+1:] {
 		behind += s.bytes
@@ -47,7 +47,7 @@ func (b *broker) check(now int64, tiered bool) {
 		switch {
 		case s.leftBroker:
 			continue
-		case !s.leftRemote && !b.over(i, now, age, size):
+		case !s.leftRemote && !b.isExpired(i, now, age, size):
 			return
 		case active && tiered && b.Version.Before(3, 7):
 			return
@@ -69,7 +69,7 @@ func (b *broker) firstDeleted(until int64) int64 {
 		tiered := b.Rules.Tiered && now >= b.TieredFrom
 		if tiered && (now-b.TieredFrom)%b.TaskMs == b.expiries {
 			for i, s := range b.segments {
-				if s.copied && !s.leftRemote && !b.over(i, now+1, b.Rules.RetentionMs, b.Rules.RetentionBytes) {
+				if s.copied && !s.leftRemote && !b.isExpired(i, now+1, b.Rules.RetentionMs, b.Rules.RetentionBytes) {
 					break
 				}
 				s.leftRemote = s.copied

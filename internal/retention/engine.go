@@ -10,20 +10,20 @@ import "math/bits"
 type engine struct {
 	Scenario
 	late     bool
-	length   int64 // how long a segment is active
-	closedBy Reason
+	activeMs int64 // how long a segment is active
+	rolledBy Reason
 }
 
-// life records the time and the reason of each step of a segment.
-type life struct {
+// lifecycle records the time and the reason of each step of a segment.
+type lifecycle struct {
 	number int64
 	newest int64 // the timestamp of its newest record
-	at     [steps]int64
-	why    [steps]Reason
+	at     [stepCount]int64
+	reason [stepCount]Reason
 }
 
-// gone returns when the segment becomes unreadable.
-func (l life) gone() int64 {
+// deletedAt returns when the segment becomes unreadable.
+func (l lifecycle) deletedAt() int64 {
 	if l.at[Copied] != Never {
 		return l.at[DeletedRemotely]
 	}
@@ -55,81 +55,84 @@ func newEngine(s Scenario, late bool) engine {
 		time -= min(time, s.Rules.SegmentJitterMs)
 	}
 
-	e.length, e.closedBy = e.timeToWrite(size), BySize
-	if time < e.length {
-		e.length, e.closedBy = time, ByTime
+	e.activeMs, e.rolledBy = e.timeToWrite(size), BySize
+	if time < e.activeMs {
+		e.activeMs, e.rolledBy = time, ByTime
 	}
 
-	e.length = max(1, e.length)
+	e.activeMs = max(1, e.activeMs)
 	return e
 }
 
-// round returns when a periodic broker task acts on something that is due.
-func (e engine) round(due, interval int64) int64 {
+// nextRun returns when a periodic broker task acts on something that is due.
+func (e engine) nextRun(due, interval int64) int64 {
 	if e.late {
 		return plus(due, interval)
 	}
 	return due
 }
 
-// follow computes the lifecycle of a segment. Only an append rolls a segment by size or time (LogSegment.shouldRoll),
+// lifecycleOf computes the lifecycle of a segment. Only an append rolls a segment by size or time
+// (LogSegment.shouldRoll),
 // so the last segment of an idle partition stays active.
-func (e engine) follow(number int64) life {
-	l := life{number: number, at: [steps]int64{e.Start + number*e.length, Never, Never, Never, Never}}
-	full := plus(l.at[Opened], e.length)
+func (e engine) lifecycleOf(number int64) lifecycle {
+	l := lifecycle{number: number, at: [stepCount]int64{e.Start + number*e.activeMs, Never, Never, Never, Never}}
+	full := plus(l.at[Opened], e.activeMs)
 	l.newest = min(full, e.Stop)
 	if full < e.Stop {
-		l.at[Closed], l.why[Closed] = full, e.closedBy
+		l.at[Closed], l.reason[Closed] = full, e.rolledBy
 	}
 	if e.ApsaraMQ != nil {
-		e.deleteByDisk(&l)
+		e.scheduleApsaraMQ(&l)
 		return l
 	}
 
 	untiered := l
-	e.deleteByCheck(&untiered)
+	e.scheduleUntiered(&untiered)
 	if e.Rules.Tiered && untiered.at[DeletedLocally] >= e.TieredFrom {
-		e.tier(&l)
+		e.scheduleTiered(&l)
 		return l
 	}
 	return untiered
 }
 
-// deleteByCheck schedules the deletion of a segment without tiered storage (UnifiedLog.deleteOldSegments). The
+// scheduleUntiered schedules the deletion of a segment without tiered storage (UnifiedLog.deleteOldSegments). The
 // retention check rolls an expired active segment and deletes it immediately.
-func (e engine) deleteByCheck(l *life) {
-	due, why := e.due(l, e.Rules.RetentionMs, e.Rules.RetentionBytes)
-	l.at[DeletedLocally], l.why[DeletedLocally] = e.round(due, e.CheckMs), why
+func (e engine) scheduleUntiered(l *lifecycle) {
+	due, reason := e.expiry(l, e.Rules.RetentionMs, e.Rules.RetentionBytes)
+	l.at[DeletedLocally], l.reason[DeletedLocally] = e.nextRun(due, e.CheckMs), reason
 	if l.at[Closed] == Never {
-		l.at[Closed], l.why[Closed] = l.at[DeletedLocally], ByRetention
+		l.at[Closed], l.reason[Closed] = l.at[DeletedLocally], ByRetention
 	}
 }
 
-// due returns when a segment expires: when its newest record reaches the age limit, or the data after it reaches the
+// expiry returns when a segment expires: when its newest record reaches the age limit, or the data after it reaches the
 // size limit.
-func (e engine) due(l *life, age, size Limit) (int64, Reason) {
-	old, behind := int64(Never), int64(Never)
+func (e engine) expiry(l *lifecycle, age, size Limit) (int64, Reason) {
+	byTime, bySize := int64(Never), int64(Never)
 	if ms, bounded := age.Bounded(); bounded {
-		old = plus(l.newest, ms)
+		byTime = plus(l.newest, ms)
 	}
 	if bytes, bounded := size.Bounded(); bounded {
 		if at := plus(l.newest, e.timeToWrite(bytes)); at <= e.Stop {
-			behind = at
+			bySize = at
 		}
 	}
 
-	if behind < old {
-		return behind, BySize
+	if bySize < byTime {
+		return bySize, BySize
 	}
-	return old, ByTime
+	return byTime, ByTime
 }
 
-// purged returns when a segment's files are removed from the broker's disk.
-func (e engine) purged(l life) int64 { return plus(l.at[DeletedLocally], e.Rules.FileDeleteDelayMs) }
+// purgedAt returns when a segment's files are removed from the broker's disk.
+func (e engine) purgedAt(l lifecycle) int64 {
+	return plus(l.at[DeletedLocally], e.Rules.FileDeleteDelayMs)
+}
 
 func (e engine) timeToWrite(bytes int64) int64 { return mulDiv(bytes, 1000, e.BytesPerSecond) }
 
-func (e engine) written(ms int64) int64 { return mulDiv(e.BytesPerSecond, ms, 1000) }
+func (e engine) bytesWrittenIn(ms int64) int64 { return mulDiv(e.BytesPerSecond, ms, 1000) }
 
 // plus adds two non-negative numbers. It returns Never on overflow.
 func plus(a, b int64) int64 {

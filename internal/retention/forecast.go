@@ -54,7 +54,7 @@ const (
 	Copied // to the remote tier
 	DeletedLocally
 	DeletedRemotely
-	steps
+	stepCount
 )
 
 // Reason is why a step happens.
@@ -75,8 +75,8 @@ type Window struct{ Earliest, Latest int64 }
 // Segment is the predicted lifecycle of one segment.
 type Segment struct {
 	Number int64
-	When   [steps]Window
-	Why    [steps]Reason
+	When   [stepCount]Window
+	Reason [stepCount]Reason
 }
 
 // Timeline is the forecast for one partition.
@@ -91,16 +91,16 @@ type Timeline struct {
 	PeakLocal, PeakRemote Limit
 }
 
-const mostSegments = 12
+const maxListedSegments = 12
 
 // Forecast computes the timeline of a scenario.
 func Forecast(s Scenario) Timeline {
 	early, late := newEngine(s, false), newEngine(s, true)
-	count, switched := int64(Never), max(0, s.TieredFrom-s.Start)/late.length
+	count, switched := int64(Never), max(0, s.TieredFrom-s.Start)/late.activeMs
 	// Only the first segment, the last two and those active when tiered storage is enabled differ from the rest.
 	measured := []int64{0, switched, switched + 1}
 	if late.Stop != Never {
-		count = (late.Stop-late.Start-1)/late.length + 1
+		count = (late.Stop-late.Start-1)/late.activeMs + 1
 		measured = append(measured, count-2, count-1)
 	}
 
@@ -108,15 +108,15 @@ func Forecast(s Scenario) Timeline {
 		count = 1 // without a rate, the start of the next segment is unknown
 	}
 
-	t := Timeline{FirstMessage: Window{early.follow(0).gone(), late.follow(0).gone()}}
-	for n := range min(count, mostSegments) {
-		t.Segments = append(t.Segments, between(early.follow(n), late.follow(n)))
+	t := Timeline{FirstMessage: Window{early.lifecycleOf(0).deletedAt(), late.lifecycleOf(0).deletedAt()}}
+	for n := range min(count, maxListedSegments) {
+		t.Segments = append(t.Segments, mergeCases(early.lifecycleOf(n), late.lifecycleOf(n)))
 	}
 
 	t.MaxAge, t.PeakLocal, t.PeakRemote = AtMost(0), AtMost(0), AtMost(0)
 	for _, n := range measured {
 		if n >= 0 && n < count {
-			late.measure(late.follow(n), &t)
+			late.updatePeaks(late.lifecycleOf(n), &t)
 		}
 	}
 
@@ -126,20 +126,20 @@ func Forecast(s Scenario) Timeline {
 	return t
 }
 
-// measure updates the timeline's maximum age and peak sizes with one segment.
-func (e engine) measure(l life, t *Timeline) {
-	gone := l.gone()
-	t.MaxAge = t.MaxAge.raise(gone, gone-l.at[Opened])
-	if e.runsDaily() && gone != Never { // another segment may just miss the daily cleanup
-		t.MaxAge = t.MaxAge.raise(gone, plus(e.length+dayMs, e.Rules.RetentionMs.n))
+// updatePeaks updates the timeline's maximum age and peak sizes with one segment.
+func (e engine) updatePeaks(l lifecycle, t *Timeline) {
+	deleted := l.deletedAt()
+	t.MaxAge = t.MaxAge.raise(deleted, deleted-l.at[Opened])
+	if e.runsDaily() && deleted != Never { // another segment may just miss the daily cleanup
+		t.MaxAge = t.MaxAge.raise(deleted, plus(e.activeMs+dayMs, e.Rules.RetentionMs.n))
 	}
 
 	// A tier is fullest just before its oldest segment is deleted.
-	until := min(e.purged(l), e.Stop)
-	t.PeakLocal = t.PeakLocal.raise(until, e.written(until-l.at[Opened]))
+	until := min(e.purgedAt(l), e.Stop)
+	t.PeakLocal = t.PeakLocal.raise(until, e.bytesWrittenIn(until-l.at[Opened]))
 	if l.at[Copied] != Never {
-		until = min(gone, e.Stop)
-		t.PeakRemote = t.PeakRemote.raise(until, e.written(until-l.at[Opened]))
+		until = min(deleted, e.Stop)
+		t.PeakRemote = t.PeakRemote.raise(until, e.bytesWrittenIn(until-l.at[Opened]))
 	}
 }
 
@@ -151,10 +151,10 @@ func (l Limit) raise(end, n int64) Limit {
 	return AtMost(max(l.n, n))
 }
 
-// between combines the earliest and latest case of a segment. If their reasons differ, it uses the latest case's.
-func between(early, late life) Segment {
-	segment := Segment{Number: late.number, Why: late.why}
-	for step := range steps {
+// mergeCases combines the earliest and latest case of a segment. If their reasons differ, it uses the latest case's.
+func mergeCases(early, late lifecycle) Segment {
+	segment := Segment{Number: late.number, Reason: late.reason}
+	for step := range stepCount {
 		segment.When[step] = Window{min(early.at[step], late.at[step]), late.at[step]}
 	}
 	return segment
@@ -172,9 +172,9 @@ type Event struct {
 func (t Timeline) Events() []Event {
 	var events []Event
 	for _, s := range t.Segments {
-		for step := range steps {
+		for step := range stepCount {
 			if s.When[step].Latest != Never {
-				events = append(events, Event{step, s.Why[step], s.Number, s.When[step]})
+				events = append(events, Event{step, s.Reason[step], s.Number, s.When[step]})
 			}
 		}
 	}

@@ -40,9 +40,9 @@ func tiered(t *testing.T, pairs ...string) retention.Rules {
 	return rules(t, append([]string{"remote.storage.enable", "true"}, pairs...)...)
 }
 
-// walkThrough is the example (T0 to T3) on Amazon MSK's page "Tiered storage": 5 days of total retention and 2 days of
+// mskExample is the example (T0 to T3) on Amazon MSK's page "Tiered storage": 5 days of total retention and 2 days of
 // local retention. Tiered storage is enabled at noon, with one rolled segment and the active one.
-func walkThrough(t *testing.T) retention.Scenario {
+func mskExample(t *testing.T) retention.Scenario {
 	t.Helper()
 	return retention.Scenario{
 		Rules:          tiered(t, "retention.ms", "432000000", "local.retention.ms", "172800000"),
@@ -53,7 +53,7 @@ func walkThrough(t *testing.T) retention.Scenario {
 func TestForecast_EnablingTieredStorageOnExistingData(t *testing.T) {
 	t.Parallel()
 	full := int64(1<<30) * 1000 / 49710
-	got := retention.Forecast(walkThrough(t)).Segments[0].When
+	got := retention.Forecast(mskExample(t)).Segments[0].When
 	for step, want := range map[retention.Step]retention.Window{
 		retention.Closed:          {Earliest: full, Latest: full},
 		retention.Copied:          {Earliest: day / 2, Latest: day/2 + 30000},                // T1
@@ -69,7 +69,7 @@ func TestForecast_EnablingTieredStorageOnExistingData(t *testing.T) {
 // From Kafka 3.7, a retention check rolls an idle active segment. Earlier versions keep it forever (KAFKA-15047).
 func TestForecast_IdleTieredSegment(t *testing.T) {
 	t.Parallel()
-	s := walkThrough(t)
+	s := mskExample(t)
 	s.Stop = hour
 	want := retention.Window{Earliest: hour + 5*day, Latest: hour + 5*day + 30000}
 	if got := retention.Forecast(s).FirstMessage; got != want {
@@ -103,7 +103,7 @@ func TestForecast_UnknownRateRangesFromBusyToIdle(t *testing.T) {
 // A copy lag (KIP-1241) also delays the local deletion.
 func TestForecast_CopyLag(t *testing.T) {
 	t.Parallel()
-	s := walkThrough(t)
+	s := mskExample(t)
 	s.TieredFrom = 0
 	s.Rules = tiered(t, "local.retention.ms", "7200000", "remote.copy.lag.ms", "-1")
 	when := retention.Forecast(s).Segments[0].When
@@ -192,7 +192,7 @@ func TestSummary(t *testing.T) {
 	t.Parallel()
 	minuteOnly, threeDays := rules(t, "retention.ms", "60000"), rules(t, "retention.ms", "259200000")
 	tenGiB := rules(t, "retention.bytes", "10737418240", "retention.ms", "-1")
-	live := walkThrough(t)
+	live := mskExample(t)
 	idle := live
 	idle.Stop, idle.Version = hour, topicconfig.Version{Major: 3, Minor: 6}
 
@@ -281,7 +281,7 @@ func TestSummary(t *testing.T) {
 
 func TestTableAndMermaid(t *testing.T) {
 	t.Parallel()
-	s := walkThrough(t)
+	s := mskExample(t)
 	s.Stop = day / 4 // in the first segment
 	timeline := retention.Forecast(s)
 	const table = `

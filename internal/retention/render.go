@@ -11,7 +11,7 @@ import (
 
 // Kind returns the step's name in the events attribute.
 func (s Step) Kind() string {
-	return [steps]string{"opened", "closed", "copied", "deleted", "deleted"}[s]
+	return [stepCount]string{"opened", "closed", "copied", "deleted", "deleted"}[s]
 }
 
 // Tier is "local" or "remote".

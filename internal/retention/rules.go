@@ -107,8 +107,8 @@ func (r *reader) limit(key string) Limit {
 }
 
 // limitOr is like limit, but returns other if the setting has the given special value.
-func (r *reader) limitOr(key string, follows int64, other Limit) Limit {
-	if r.integer(key) == follows {
+func (r *reader) limitOr(key string, special int64, other Limit) Limit {
+	if r.integer(key) == special {
 		return other
 	}
 	return r.limit(key)

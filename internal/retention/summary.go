@@ -13,18 +13,19 @@ import (
 // Summary explains when and why the first record is deleted, and how to delete it sooner.
 func Summary(s Scenario) string {
 	e := newEngine(s, true)
-	l := e.follow(0)
+	l := e.lifecycleOf(0)
 	ms, timed := s.Rules.RetentionMs.Bounded()
 	bytes, sized := s.Rules.RetentionBytes.Bounded()
 	sized = sized && s.ApsaraMQ == nil
 	unknown := s.BytesPerSecond == 0
 	switch {
-	case l.gone() == Never && unknown && timed:
-		return fmt.Sprintf("Kept for %s, but forever at low throughput, because %s.", about(ms), e.whyKept())
-	case l.gone() == Never && unknown && sized:
+	case l.deletedAt() == Never && unknown && timed:
+		return fmt.Sprintf("Kept for %s, but forever at low throughput, because %s.",
+			formatDuration(ms), e.explainNeverDeleted())
+	case l.deletedAt() == Never && unknown && sized:
 		return fmt.Sprintf("Kept until %s of newer records are written.", units.FormatBytes(bytes))
-	case l.gone() == Never:
-		return "Kept forever, because " + e.whyKept() + "."
+	case l.deletedAt() == Never:
+		return "Kept forever, because " + e.explainNeverDeleted() + "."
 	}
 
 	text := e.headline(l)
@@ -32,7 +33,7 @@ func Summary(s Scenario) string {
 		text += fmt.Sprintf(" A busy partition keeps only %s.", units.FormatBytes(bytes))
 	}
 	if l.at[Copied] != Never {
-		local := about(l.at[DeletedLocally] - e.Start)
+		local := formatDuration(l.at[DeletedLocally] - e.Start)
 		text += fmt.Sprintf(" On the brokers for up to %s, then in the remote tier only.", local)
 	}
 
@@ -40,75 +41,76 @@ func Summary(s Scenario) string {
 }
 
 // headline compares the configured retention with the age that the first record reaches.
-func (e engine) headline(l life) string {
-	age, why := l.gone()-e.Start, l.why[DeletedLocally]
+func (e engine) headline(l lifecycle) string {
+	age, reason := l.deletedAt()-e.Start, l.reason[DeletedLocally]
 	if l.at[Copied] != Never {
-		why = l.why[DeletedRemotely]
+		reason = l.reason[DeletedRemotely]
 	}
 
 	ms, timed := e.Rules.RetentionMs.Bounded()
 	instead := ""
 	if timed {
-		instead = " instead of " + about(ms)
+		instead = " instead of " + formatDuration(ms)
 	}
 
 	bytes, _ := e.Rules.RetentionBytes.Bounded()
 	switch {
-	case why == BySize && !timed:
-		return fmt.Sprintf("Kept for up to %s, until %s of newer records are written.", about(age),
+	case reason == BySize && !timed:
+		return fmt.Sprintf("Kept for up to %s, until %s of newer records are written.", formatDuration(age),
 			units.FormatBytes(bytes))
-	case why == BySize && age < ms:
+	case reason == BySize && age < ms:
 		return fmt.Sprintf("Kept for only %s%s, because a partition keeps %s.",
-			about(age), instead, units.FormatBytes(bytes))
-	case why == ByDisk && (!timed || age < ms):
+			formatDuration(age), instead, units.FormatBytes(bytes))
+	case reason == ByDisk && (!timed || age < ms):
 		return fmt.Sprintf("Kept for only %s%s, because ApsaraMQ deletes the oldest segments while its disk is %d %% "+
 			"full.",
-			about(age), instead, e.ApsaraMQ.DiskUsedPercent)
-	case about(age) == about(ms):
-		return fmt.Sprintf("Kept for %s.", about(ms))
+			formatDuration(age), instead, e.ApsaraMQ.DiskUsedPercent)
+	case formatDuration(age) == formatDuration(ms):
+		return fmt.Sprintf("Kept for %s.", formatDuration(ms))
 	}
 
 	return fmt.Sprintf("Kept for %s, but up to %s, because %s%s.",
-		about(ms), about(age), e.whyLater(l, age-ms), e.cure(l, ms))
+		formatDuration(ms), formatDuration(age), e.explainDelay(l, age-ms), e.suggestSegmentMs(l, ms))
 }
 
-// cure suggests a lower segment.ms if a segment stays active for at least the retention time. It suggests nothing below
+// suggestSegmentMs suggests a lower segment.ms if a segment stays active for at least the retention time. It suggests
+// nothing below
 // one hour, which some services reject.
-func (e engine) cure(l life, ms int64) string {
+func (e engine) suggestSegmentMs(l lifecycle, ms int64) string {
 	if e.ApsaraMQ != nil || ms < hourMs || l.newest-l.at[Opened] < ms {
 		return ""
 	}
 	e.Rules.SegmentMs = min(ms, dayMs)
-	sooner := newEngine(e.Scenario, true).follow(0).gone() - e.Start
-	return fmt.Sprintf("; segment.ms = %d reduces that to %s", e.Rules.SegmentMs, about(sooner))
+	sooner := newEngine(e.Scenario, true).lifecycleOf(0).deletedAt() - e.Start
+	return fmt.Sprintf("; segment.ms = %d reduces that to %s", e.Rules.SegmentMs, formatDuration(sooner))
 }
 
-// whyLater explains why a record outlives its retention.
-func (e engine) whyLater(l life, later int64) string {
-	open, interval := l.newest-l.at[Opened], e.CheckMs
+// explainDelay explains why a record outlives its retention.
+func (e engine) explainDelay(l lifecycle, delay int64) string {
+	active, interval := l.newest-l.at[Opened], e.CheckMs
 	if l.at[Copied] != Never {
 		interval = e.TaskMs
 	}
 
-	reasons := []string{fmt.Sprintf("a segment stays active for %s", about(open))}
+	reasons := []string{fmt.Sprintf("a segment stays active for %s", formatDuration(active))}
 	if e.BytesPerSecond == 0 {
 		reasons[0] += " at low throughput"
 	}
 
-	switch wait := later - open; {
+	switch wait := delay - active; {
 	case e.runsDaily():
 		reasons = append(reasons, "expired segments are deleted daily at 04:00")
-	case wait > open:
-		reasons[0] = fmt.Sprintf("the brokers only check every %s", about(interval))
-	case wait > open/10:
-		reasons = append(reasons, fmt.Sprintf("the brokers check every %s", about(interval)))
+	case wait > active:
+		reasons[0] = fmt.Sprintf("the brokers only check every %s", formatDuration(interval))
+	case wait > active/10:
+		reasons = append(reasons, fmt.Sprintf("the brokers check every %s", formatDuration(interval)))
 	}
 
 	return strings.Join(reasons, " and ")
 }
 
-// whyKept explains why the first record is never deleted.
-func (e engine) whyKept() string {
+// explainNeverDeleted explains why the first record is never deleted.
+func (e engine) explainNeverDeleted() string {
 	_, timed := e.Rules.RetentionMs.Bounded()
 	_, sized := e.Rules.RetentionBytes.Bounded()
 	switch {
@@ -124,8 +126,8 @@ func (e engine) whyKept() string {
 	return "too little data follows the first segment to reach retention.bytes"
 }
 
-// about formats a duration, truncated to its two largest units.
-func about(ms int64) string {
+// formatDuration formats a duration, truncated to its two largest units.
+func formatDuration(ms int64) string {
 	switch {
 	case ms >= dayMs:
 		ms -= ms % hourMs

@@ -39,7 +39,7 @@ type callContext struct {
 	current atomic.Pointer[context.Context]
 }
 
-var ended = func() context.Context {
+var endedContext = func() context.Context {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	return ctx
@@ -51,14 +51,14 @@ func newCallContext(ctx context.Context) *callContext {
 	return c
 }
 
-func (c *callContext) end()                        { c.current.Store(&ended) }
+func (c *callContext) end()                        { c.current.Store(&endedContext) }
 func (c *callContext) Deadline() (time.Time, bool) { return (*c.current.Load()).Deadline() }
 func (c *callContext) Done() <-chan struct{}       { return (*c.current.Load()).Done() }
 func (c *callContext) Err() error                  { return (*c.current.Load()).Err() }
 func (c *callContext) Value(key any) any           { return (*c.current.Load()).Value(key) }
 
-// during runs a call with a [callContext].
-func during[Request, Response any](
+// withCallContext runs a call with a [callContext].
+func withCallContext[Request, Response any](
 	ctx context.Context, call func(context.Context, Request) (Response, error), req Request,
 ) (Response, error) {
 	c := newCallContext(ctx)
@@ -69,67 +69,67 @@ func during[Request, Response any](
 func (s server) ValidateResourceConfig(
 	ctx context.Context, req *tfprotov6.ValidateResourceConfigRequest,
 ) (*tfprotov6.ValidateResourceConfigResponse, error) {
-	return during(ctx, s.frameworkServer.ValidateResourceConfig, req)
+	return withCallContext(ctx, s.frameworkServer.ValidateResourceConfig, req)
 }
 
 func (s server) UpgradeResourceState(
 	ctx context.Context, req *tfprotov6.UpgradeResourceStateRequest,
 ) (*tfprotov6.UpgradeResourceStateResponse, error) {
-	return during(ctx, s.frameworkServer.UpgradeResourceState, req)
+	return withCallContext(ctx, s.frameworkServer.UpgradeResourceState, req)
 }
 
 func (s server) MoveResourceState(
 	ctx context.Context, req *tfprotov6.MoveResourceStateRequest,
 ) (*tfprotov6.MoveResourceStateResponse, error) {
-	return during(ctx, s.frameworkServer.MoveResourceState, req)
+	return withCallContext(ctx, s.frameworkServer.MoveResourceState, req)
 }
 
 func (s server) UpgradeResourceIdentity(
 	ctx context.Context, req *tfprotov6.UpgradeResourceIdentityRequest,
 ) (*tfprotov6.UpgradeResourceIdentityResponse, error) {
-	return during(ctx, s.frameworkServer.UpgradeResourceIdentity, req)
+	return withCallContext(ctx, s.frameworkServer.UpgradeResourceIdentity, req)
 }
 
 func (s server) ReadResource(
 	ctx context.Context, req *tfprotov6.ReadResourceRequest,
 ) (*tfprotov6.ReadResourceResponse, error) {
-	return during(ctx, s.frameworkServer.ReadResource, req)
+	return withCallContext(ctx, s.frameworkServer.ReadResource, req)
 }
 
 func (s server) PlanResourceChange(
 	ctx context.Context, req *tfprotov6.PlanResourceChangeRequest,
 ) (*tfprotov6.PlanResourceChangeResponse, error) {
-	return during(ctx, s.frameworkServer.PlanResourceChange, req)
+	return withCallContext(ctx, s.frameworkServer.PlanResourceChange, req)
 }
 
 func (s server) ApplyResourceChange(
 	ctx context.Context, req *tfprotov6.ApplyResourceChangeRequest,
 ) (*tfprotov6.ApplyResourceChangeResponse, error) {
-	return during(ctx, s.frameworkServer.ApplyResourceChange, req)
+	return withCallContext(ctx, s.frameworkServer.ApplyResourceChange, req)
 }
 
 func (s server) ImportResourceState(
 	ctx context.Context, req *tfprotov6.ImportResourceStateRequest,
 ) (*tfprotov6.ImportResourceStateResponse, error) {
-	return during(ctx, s.frameworkServer.ImportResourceState, req)
+	return withCallContext(ctx, s.frameworkServer.ImportResourceState, req)
 }
 
 func (s server) ValidateDataResourceConfig(
 	ctx context.Context, req *tfprotov6.ValidateDataResourceConfigRequest,
 ) (*tfprotov6.ValidateDataResourceConfigResponse, error) {
-	return during(ctx, s.frameworkServer.ValidateDataResourceConfig, req)
+	return withCallContext(ctx, s.frameworkServer.ValidateDataResourceConfig, req)
 }
 
 func (s server) ReadDataSource(
 	ctx context.Context, req *tfprotov6.ReadDataSourceRequest,
 ) (*tfprotov6.ReadDataSourceResponse, error) {
-	return during(ctx, s.frameworkServer.ReadDataSource, req)
+	return withCallContext(ctx, s.frameworkServer.ReadDataSource, req)
 }
 
 func (s server) CallFunction(
 	ctx context.Context, req *tfprotov6.CallFunctionRequest,
 ) (*tfprotov6.CallFunctionResponse, error) {
-	return during(ctx, s.frameworkServer.CallFunction, req)
+	return withCallContext(ctx, s.frameworkServer.CallFunction, req)
 }
 
 // ListResource keeps its context until the result stream has been consumed.

@@ -51,12 +51,12 @@ func Amount(amount reservation.Amount) types.Int64 {
 const ClusterDefault = -1
 
 // Names converts enum values to strings.
-func Names[T ~string](words []T) []string {
-	texts := make([]string, 0, len(words))
-	for _, word := range words {
-		texts = append(texts, string(word))
+func Names[T ~string](values []T) []string {
+	names := make([]string, 0, len(values))
+	for _, word := range values {
+		names = append(names, string(word))
 	}
-	return texts
+	return names
 }
 
 // IsNull reports whether a value is nil, null, or a dynamic value that wraps null.

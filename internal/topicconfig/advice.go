@@ -14,7 +14,7 @@ import (
 // advice is a substantial effect of valid settings that the user probably did not ask for.
 type advice struct {
 	title, text string
-	about       keys
+	involved    keys
 	// extent measures the effect, so that a change which does not worsen it stays quiet.
 	extent float64
 }
@@ -28,7 +28,7 @@ var adviceRules = []func(*check) *advice{
 // advise reports the effects that this change causes or worsens.
 func advise(c *check) {
 	before := &check{Tiering: c.Tiering, TieredChange: TieredChange{
-		After: c.Before, Own: c.OwnBefore, Load: c.LoadBefore,
+		After: c.Before, Overridden: c.OverriddenBefore, Load: c.LoadBefore,
 	}}
 	for _, rule := range adviceRules {
 		found := rule(c)
@@ -36,7 +36,7 @@ func advise(c *check) {
 			continue
 		}
 		if earlier := rule(before); earlier == nil || found.extent > earlier.extent {
-			c.add(problem.Advice, found.title, found.about, found.text)
+			c.add(problem.Advice, found.title, found.involved, found.text)
 		}
 	}
 }
@@ -53,10 +53,10 @@ func adviseLateDeletion(c *check) *advice {
 		active = min(active, lag)
 	}
 
-	cause := c.value(SegmentMs)
+	cause := c.describe(SegmentMs)
 	if segment, ok := c.number(SegmentBytes); ok && c.Load.BytesPerSecond > 0 {
 		if fill := segment * 1000 / c.Load.BytesPerSecond; fill < active {
-			active, cause = fill, c.value(SegmentBytes)+" at this throughput"
+			active, cause = fill, c.describe(SegmentBytes)+" at this throughput"
 		}
 	}
 
@@ -65,35 +65,36 @@ func adviseLateDeletion(c *check) *advice {
 		return nil
 	}
 
-	about := keys{SegmentMs, RetentionMs}
-	if c.Own[RetentionMs] { // otherwise the cluster's defaults cause it
-		about = append(about, SegmentBytes, CleanupPolicy, Throughput, Partitions)
+	involved := keys{SegmentMs, RetentionMs}
+	if c.Overridden[RetentionMs] { // otherwise the cluster's defaults cause it
+		involved = append(involved, SegmentBytes, CleanupPolicy, Throughput, Partitions)
 	}
 	return &advice{
 		title: "Records outlive retention.ms", extent: float64(active) / float64(retention),
-		about: about,
+		involved: involved,
 		text: fmt.Sprintf("has %s, so a segment can stay active for %s, and %s only starts after it rolls.%s",
-			cause, span(active), c.value(RetentionMs), c.offer(SegmentMs, "at most ", max(retention, hourMs))),
+			cause, formatDuration(active), c.describe(RetentionMs),
+			c.suggest(SegmentMs, "at most ", max(retention, hourMs))),
 	}
 }
 
 func adviseIgnoredRetention(c *check) *advice {
 	policy, _ := c.policy()
-	if !policy.Compact || policy.Delete || !c.untiered() {
+	if !policy.Compact || policy.Delete || !c.isUntiered() {
 		return nil
 	}
 
 	for _, key := range []string{RetentionMs, RetentionBytes} {
 		limit, ok := c.number(key)
-		if !ok || !c.Own[key] || limit <= 0 || limit == math.MaxInt64 {
+		if !ok || !c.Overridden[key] || limit <= 0 || limit == math.MaxInt64 {
 			continue
 		}
 		return &advice{
-			title: "Retention has no effect on a compacted topic", about: keys{key, CleanupPolicy},
+			title: "Retention has no effect on a compacted topic", involved: keys{key, CleanupPolicy},
 			extent: -float64(limit), // the lower the limit, the more the user expects to be deleted
 			text: fmt.Sprintf("has %s, which deletes nothing with cleanup.policy = compact. Remove %s, or set "+
 				"cleanup.policy to \"compact,delete\" to delete old records even if they are the latest of their key.",
-				c.value(key), key),
+				c.describe(key), key),
 		}
 	}
 	return nil
@@ -106,7 +107,7 @@ const maxSegments = 65_530 / 2
 func adviseManySegments(c *check) *advice {
 	policy, _ := c.policy()
 	ms, bytes, ok := c.numbers(RetentionMs, RetentionBytes)
-	if c.copies() {
+	if c.isCopying() {
 		ms, _ = c.localLimit(byTime)
 		bytes, _ = c.localLimit(bySize)
 	}
@@ -124,17 +125,20 @@ func adviseManySegments(c *check) *advice {
 
 	// With segments of the default size, a huge limit is a safety cap and not a plan to fill it.
 	segment, ok := c.number(key)
-	usual, _ := KafkaDefaults().Integer(key)
+	defaultValue, _ := KafkaDefaults().Integer(key)
 	segments := float64(limit) / float64(segment) * float64(c.Load.ReplicasPerBroker)
-	if !ok || segment >= usual || segments <= maxSegments {
+	if !ok || segment >= defaultValue || segments <= maxSegments {
 		return nil
 	}
 	return &advice{
 		title: "Topic can have too many segments", extent: segments,
-		about: keys{key, RetentionMs, RetentionBytes, LocalRetentionMs, LocalRetentionBytes, CleanupPolicy, Partitions},
+		involved: keys{
+			key, RetentionMs, RetentionBytes, LocalRetentionMs, LocalRetentionBytes, CleanupPolicy,
+			Partitions,
+		},
 		text: fmt.Sprintf("has %s, so it can have %.0f segments on one broker. Above %d, a broker can run out of "+
 			"memory maps (vm.max_map_count). Raise %s, or lower the retention.",
-			c.value(key), segments, maxSegments, key),
+			c.describe(key), segments, maxSegments, key),
 	}
 }
 
@@ -146,10 +150,10 @@ func adviseLargeMessages(c *check) *advice {
 	}
 
 	return &advice{
-		title: "max.message.bytes exceeds the segment size", about: keys{MaxMessageBytes, SegmentBytes},
+		title: "max.message.bytes exceeds the segment size", involved: keys{MaxMessageBytes, SegmentBytes},
 		extent: float64(message - segment),
 		text: fmt.Sprintf("has %s, but Kafka rejects batches that are larger than %s.%s",
-			c.value(MaxMessageBytes), c.value(SegmentBytes), c.offer(MaxMessageBytes, "at most ", segment)),
+			c.describe(MaxMessageBytes), c.describe(SegmentBytes), c.suggest(MaxMessageBytes, "at most ", segment)),
 	}
 }
 
@@ -165,24 +169,24 @@ func adviseFullIndex(c *check) *advice {
 
 	entries := (segment + interval) / (interval + 1)
 	return &advice{
-		title: "Full index rolls segments early", about: keys{SegmentIndexBytes, IndexIntervalBytes, SegmentBytes},
+		title: "Full index rolls segments early", involved: keys{SegmentIndexBytes, IndexIntervalBytes, SegmentBytes},
 		extent: float64(segment - indexed),
 		text: fmt.Sprintf("has %s. The index can be full after %s, long before the segment reaches %s.%s",
-			c.value(SegmentIndexBytes), size(indexed), c.value(SegmentBytes),
-			c.offer(SegmentIndexBytes, "at least ", timeEntryBytes*(entries+1))),
+			c.describe(SegmentIndexBytes), formatSize(indexed), c.describe(SegmentBytes),
+			c.suggest(SegmentIndexBytes, "at least ", timeEntryBytes*(entries+1))),
 	}
 }
 
 func adviseNoLocalSavings(c *check) *advice {
 	ms, bytes, ok := c.numbers(LocalRetentionMs, LocalRetentionBytes)
-	isExplicit := c.Own[LocalRetentionMs] || c.Own[LocalRetentionBytes]
-	if !ok || !c.copies() || isExplicit || ms != followTotal || bytes != followTotal {
+	isExplicit := c.Overridden[LocalRetentionMs] || c.Overridden[LocalRetentionBytes]
+	if !ok || !c.isCopying() || isExplicit || ms != sameAsTotal || bytes != sameAsTotal {
 		return nil
 	}
 
 	return &advice{
-		title: "Tiered storage frees no local disk",
-		about: keys{LocalRetentionMs, LocalRetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},
+		title:    "Tiered storage frees no local disk",
+		involved: keys{LocalRetentionMs, LocalRetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},
 		text: "keeps all data on the brokers until it expires, and a second copy in the remote tier. Set " +
 			"local.retention.ms or local.retention.bytes to what the brokers should keep.",
 	}
@@ -194,34 +198,35 @@ const defaultCheckIntervalMs = 5 * minuteMs
 // adviseShortLocalRetention reports a local retention that expires the active segment at every check. From Kafka 3.7
 // on, that rolls it, and each small segment becomes a set of remote objects.
 func adviseShortLocalRetention(c *check) *advice {
-	if !c.copies() || c.Version.Before(3, 7) {
+	if !c.isCopying() || c.Version.Before(3, 7) {
 		return nil
 	}
 
-	key, least := LocalRetentionMs, cmp.Or(c.CheckIntervalMs, defaultCheckIntervalMs)
-	if ms, ok := c.number(LocalRetentionMs); !ok || ms < 0 || ms >= least {
+	key, minimum := LocalRetentionMs, cmp.Or(c.CheckIntervalMs, defaultCheckIntervalMs)
+	if ms, ok := c.number(LocalRetentionMs); !ok || ms < 0 || ms >= minimum {
 		bytes, segment, ok := c.numbers(LocalRetentionBytes, SegmentBytes)
 		if !ok || bytes != 0 {
 			return nil
 		}
-		key, least = LocalRetentionBytes, segment
+		key, minimum = LocalRetentionBytes, segment
 	}
 	return &advice{
-		title: "Local retention ends before the next check", about: keys{key, RemoteStorageEnable},
+		title: "Local retention ends before the next check", involved: keys{key, RemoteStorageEnable},
 		text: fmt.Sprintf("has %s, so every retention check can roll a small segment and copy it to the remote tier.%s",
-			c.value(key), c.offer(key, "at least ", least)),
+			c.describe(key), c.suggest(key, "at least ", minimum)),
 	}
 }
 
 func adviseInheritedInfiniteRetention(c *check) *advice {
 	ms, bytes, ok := c.numbers(RetentionMs, RetentionBytes)
-	if !ok || !c.copies() || c.Own[RetentionMs] || ms >= 0 || bytes >= 0 {
+	if !ok || !c.isCopying() || c.Overridden[RetentionMs] || ms >= 0 || bytes >= 0 {
 		return nil
 	}
 
 	return &advice{
-		title: "Remote data is never deleted",
-		about: keys{RetentionMs, RetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},
-		text:  "inherits the cluster's infinite retention. Set retention.ms on the topic, to -1 if that is intended.",
+		title:    "Remote data is never deleted",
+		involved: keys{RetentionMs, RetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},
+		text: "inherits the cluster's infinite retention. Set retention.ms on the topic, to -1 if that is " +
+			"intended.",
 	}
 }

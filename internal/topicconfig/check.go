@@ -45,17 +45,17 @@ type TieredChange struct {
 	Topic string
 	// Before is the current effective configuration, or nil for a new topic.
 	Before Settings
-	// OwnBefore are the keys of Before that the topic overrides.
-	OwnBefore map[string]bool
+	// OverriddenBefore are the keys of Before that the topic overrides.
+	OverriddenBefore map[string]bool
 	// After is the planned effective configuration. Rules that need a missing key are skipped, except that
 	// remote.storage.enable and remote.log.copy.disable default to false.
-	After   Settings
-	Own     map[string]bool // keys of After that the topic overrides
-	Unknown map[string]bool // keys whose planned value is not known yet
+	After      Settings
+	Overridden map[string]bool // keys of After that the topic overrides
+	Unknown    map[string]bool // keys whose planned value is not known yet
 	// Changed limits the check to rules that involve one of these keys, which can include [Throughput] and
 	// [Partitions]. If it is nil, all rules are checked.
-	Changed   map[string]bool
-	MayDelete bool // consent to lose the remote data
+	Changed         map[string]bool
+	MayDeleteRemote bool // consent to lose the remote data
 	// LoadBefore and Load describe the topic before and after the change.
 	LoadBefore, Load Load
 	// WasDisabled is set if tiered storage was disabled on this topic before, which is permanent on Amazon MSK.
@@ -118,21 +118,21 @@ type check struct {
 // keys are the settings that a rule involves, starting with the most likely cause.
 type keys []string
 
-func (c *check) errorf(title string, about keys, format string, args ...any) {
-	c.add(problem.Error, title, about, fmt.Sprintf(format, args...))
+func (c *check) errorf(title string, involved keys, format string, args ...any) {
+	c.add(problem.Error, title, involved, fmt.Sprintf(format, args...))
 }
 
-func (c *check) warnf(title string, about keys, format string, args ...any) {
-	c.add(problem.Warning, title, about, fmt.Sprintf(format, args...))
+func (c *check) warnf(title string, involved keys, format string, args ...any) {
+	c.add(problem.Warning, title, involved, fmt.Sprintf(format, args...))
 }
 
 // add reports a problem at the first of its keys that changes, or drops it if none does. The text continues a sentence
 // that starts with the topic's name.
-func (c *check) add(severity problem.Severity, title string, about keys, text string) {
-	i := slices.IndexFunc(about, func(key string) bool { return c.Changed == nil || c.Changed[key] })
+func (c *check) add(severity problem.Severity, title string, involved keys, text string) {
+	i := slices.IndexFunc(involved, func(key string) bool { return c.Changed == nil || c.Changed[key] })
 	if i >= 0 {
 		c.problems = append(c.problems, problem.Problem{
-			Severity: severity, At: about[i], Title: title, Detail: fmt.Sprintf("Topic %q %s", c.Topic, text),
+			Severity: severity, At: involved[i], Title: title, Detail: fmt.Sprintf("Topic %q %s", c.Topic, text),
 		})
 	}
 }
@@ -159,11 +159,11 @@ func (c *check) policy() (Policy, bool) {
 	return policy, err == nil
 }
 
-func (c *check) tiered() bool {
+func (c *check) isTiered() bool {
 	return !c.Unknown[RemoteStorageEnable] && c.After.IsTiered()
 }
 
-func (c *check) untiered() bool {
+func (c *check) isUntiered() bool {
 	return !c.Unknown[RemoteStorageEnable] && !c.After.IsTiered()
 }
 
@@ -171,36 +171,37 @@ func (c *check) wasTiered() bool {
 	return c.Before.IsTiered()
 }
 
-// stopped reports whether the topic is tiered but no longer copies segments to the remote tier.
-func (c *check) stopped() bool {
-	return c.tiered() && !c.Unknown[RemoteLogCopyDisable] && c.After.IsTrue(RemoteLogCopyDisable)
+// isCopyDisabled reports whether the topic is tiered but no longer copies segments to the remote tier.
+func (c *check) isCopyDisabled() bool {
+	return c.isTiered() && !c.Unknown[RemoteLogCopyDisable] && c.After.IsTrue(RemoteLogCopyDisable)
 }
 
-// copies reports whether the topic is tiered and copies segments to the remote tier.
-func (c *check) copies() bool {
-	return c.tiered() && !c.Unknown[RemoteLogCopyDisable] && !c.After.IsTrue(RemoteLogCopyDisable)
+// isCopying reports whether the topic is tiered and copies segments to the remote tier.
+func (c *check) isCopying() bool {
+	return c.isTiered() && !c.Unknown[RemoteLogCopyDisable] && !c.After.IsTrue(RemoteLogCopyDisable)
 }
 
-// value formats a planned setting for a message.
-func (c *check) value(key string) string { return c.After.Explain(key, c.Own[key]) }
+// describe formats a planned setting for a message.
+func (c *check) describe(key string) string { return c.After.Explain(key, c.Overridden[key]) }
 
-// offer returns a sentence that suggests a value, or "" if the cluster would reject that value. bound is "", "at least
+// suggest returns a sentence that suggests a value, or "" if the cluster would reject that value. bound is "", "at
+// least
 // " or "at most ".
-func (c *check) offer(key, bound string, n int64) string {
+func (c *check) suggest(key, bound string, n int64) string {
 	if !c.accepts(key, n) {
 		return ""
 	}
-	return " Set " + key + " to " + bound + amount(key, n) + "."
+	return " Set " + key + " to " + bound + formatValue(key, n) + "."
 }
 
 // accepts reports whether the cluster would accept a value, given the other planned settings.
 func (c *check) accepts(key string, n int64) bool {
-	least := specsByKey[key].Limits.Least
+	minimum := specsByKey[key].Limits.Min
 	if key == SegmentBytes {
-		least = LeastSegmentBytes
+		minimum = LeastSegmentBytes
 	}
-	if c.MSK && c.tiered() {
-		least = max(least, leastOnMSK[key])
+	if c.MSK && c.isTiered() {
+		minimum = max(minimum, mskMinimums[key])
 	}
 	if c.Service != nil {
 		if fit, ok := c.Service.Fit(key, n); !ok || fit != n {
@@ -209,9 +210,9 @@ func (c *check) accepts(key string, n int64) bool {
 	}
 
 	for _, d := range dimensions {
-		if total, ok := c.number(d.total); key == d.local && ok && total >= 0 && n > c.mostLocal(total) {
+		if total, ok := c.number(d.total); key == d.local && ok && total >= 0 && n > c.maxLocalRetention(total) {
 			return false
 		}
 	}
-	return n >= least && CheckAs(specsByKey[key].Type, key, strconv.FormatInt(n, 10)) == nil
+	return n >= minimum && CheckAs(specsByKey[key].Type, key, strconv.FormatInt(n, 10)) == nil
 }

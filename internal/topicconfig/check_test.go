@@ -20,18 +20,19 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// parse builds a change from a string such as "tiered local.retention.ms=5 -> retention.ms=6 consent". The optional
+// parseChange builds a change from a string such as "tiered local.retention.ms=5 -> retention.ms=6 consent". The
+// optional
 // part before the arrow has the current overrides, and the rest the planned ones. Words without a period are
 // shorthands.
-func parse(text string) topicconfig.TieredChange {
-	c := topicconfig.TieredChange{Topic: "orders", Own: map[string]bool{}, After: topicconfig.KafkaDefaults()}
-	set := func(key, value string) { c.Own[key], c.After[key] = true, value }
+func parseChange(text string) topicconfig.TieredChange {
+	c := topicconfig.TieredChange{Topic: "orders", Overridden: map[string]bool{}, After: topicconfig.KafkaDefaults()}
+	set := func(key, value string) { c.Overridden[key], c.After[key] = true, value }
 	for field := range strings.FieldsSeq(text) {
 		key, value, _ := strings.Cut(field, "=")
 		switch key {
 		case "->":
-			c.LoadBefore, c.OwnBefore = c.Load, c.Own
-			c.Before, c.After, c.Own = c.After, topicconfig.KafkaDefaults(), map[string]bool{}
+			c.LoadBefore, c.OverriddenBefore = c.Load, c.Overridden
+			c.Before, c.After, c.Overridden = c.After, topicconfig.KafkaDefaults(), map[string]bool{}
 		case "tiered":
 			set("remote.storage.enable", "true")
 		case "stopped":
@@ -43,7 +44,7 @@ func parse(text string) topicconfig.TieredChange {
 			set("segment.ms", "600000")
 			set("retention.ms", "259200000")
 		case "consent":
-			c.MayDelete = true
+			c.MayDeleteRemote = true
 		case "disabled":
 			c.WasDisabled = true
 		case "rate":
@@ -55,7 +56,7 @@ func parse(text string) topicconfig.TieredChange {
 		case "unknown":
 			c.Unknown = map[string]bool{value: true}
 		case "inherited":
-			delete(c.Own, value)
+			delete(c.Overridden, value)
 		default:
 			set(key, value)
 		}
@@ -75,69 +76,69 @@ func cluster(text string) topicconfig.Tiering {
 	return topicconfig.Tiering{Version: v, ZooKeeper: zooKeeper, MSK: msk, System: topicconfig.SupportOn}
 }
 
-// side tests a rule at its boundary, with one change that violates it and one that just satisfies it.
-type side struct{ on, breaks, keeps string }
+// boundary tests a rule at its boundary, with one change that violates it and one that just satisfies it.
+type boundary struct{ cluster, violates, satisfies string }
 
-// facts takes its values from the sources that the rules cite.
-var facts = []struct {
-	title string
-	sides []side
+// ruleCases takes its values from the sources that the rules cite.
+var ruleCases = []struct {
+	title      string
+	boundaries []boundary
 }{
-	{"Tiered topic cannot be compacted", []side{
+	{"Tiered topic cannot be compacted", []boundary{
 		{"", "tiered cleanup.policy=delete,compact", "cleanup.policy=compact"},
 		{"", "tiered cleanup.policy=compact inherited=cleanup.policy", "tiered"},
 	}},
-	{"Tiered topic has an empty cleanup.policy", []side{
+	{"Tiered topic has an empty cleanup.policy", []boundary{
 		{"4.1", "tiered cleanup.policy=", "tiered"},
 		{"4.2", "tiered cleanup.policy=", "cleanup.policy="},
 		{"4.0", "tiered cleanup.policy=", "tiered"},
 	}},
-	{"Tiered storage setting requires a newer Kafka version", []side{
+	{"Tiered storage setting requires a newer Kafka version", []boundary{
 		{"3.8", "remote.log.copy.disable=false", "tiered"},
 		{"3.9 zk", "remote.log.copy.disable=false", "tiered"},
 		{"3.8", "tiered remote.log.delete.on.disable=true", "tiered -> remote.log.delete.on.disable=true"},
 		{"4.3", "tiered remote.copy.lag.ms=0", "stopped"},
 	}},
-	{"segment.bytes is too small", []side{
+	{"segment.bytes is too small", []boundary{
 		{"4.1", "segment.bytes=1048575", "segment.bytes=1048576"},
 		{"4.0", "segment.bytes=1048575", "segment.bytes=1048576"},
 		{"3.9", "segment.bytes=1048575", "segment.bytes=1048576"},
 	}},
-	{"segment.index.bytes is too small", []side{{"", "segment.index.bytes=11", "segment.index.bytes=12"}}},
+	{"segment.index.bytes is too small", []boundary{{"", "segment.index.bytes=11", "segment.index.bytes=12"}}},
 
-	{"segment.bytes is too small for Amazon MSK", []side{{"msk", "msk segment.bytes=50331647", "msk"}}},
-	{"segment.ms is too short for Amazon MSK", []side{{"msk", "msk segment.ms=599999", "msk"}}},
-	{"retention.ms is too short for Amazon MSK", []side{
+	{"segment.bytes is too small for Amazon MSK", []boundary{{"msk", "msk segment.bytes=50331647", "msk"}}},
+	{"segment.ms is too short for Amazon MSK", []boundary{{"msk", "msk segment.ms=599999", "msk"}}},
+	{"retention.ms is too short for Amazon MSK", []boundary{
 		{"msk", "msk retention.ms=259199999", "msk"},
 		{"msk", "msk retention.ms=0", "msk retention.ms=-1"},
 	}},
 	{
 		"Tiered topic requires an explicit retention.ms on Amazon MSK",
-		[]side{{"msk", "msk inherited=retention.ms", "msk"}},
+		[]boundary{{"msk", "msk inherited=retention.ms", "msk"}},
 	},
-	{"cleanup.policy of a tiered topic cannot change on Amazon MSK", []side{
+	{"cleanup.policy of a tiered topic cannot change on Amazon MSK", []boundary{
 		{"msk", "msk -> msk cleanup.policy=", "msk -> msk cleanup.policy=delete,delete"},
 	}},
-	{"Tiered storage cannot be re-enabled on Amazon MSK", []side{
+	{"Tiered storage cannot be re-enabled on Amazon MSK", []boundary{
 		{"msk", "flush.ms=5 -> msk disabled", "flush.ms=5 -> msk"},
 	}},
 
-	{"Local retention exceeds the total retention", []side{
+	{"Local retention exceeds the total retention", []boundary{
 		{"", "tiered local.retention.ms=864000000 inherited=retention.ms", "tiered local.retention.ms=604800000"},
 		{"", "tiered local.retention.ms=-1", "tiered local.retention.ms=-1 retention.ms=-1"},
 		{"", "tiered local.retention.bytes=1 retention.bytes=0", "tiered local.retention.bytes=1 retention.bytes=-7"},
 		{"", "tiered local.retention.ms=2 retention.ms=1", "local.retention.ms=2 retention.ms=1"},
 		{"", "tiered local.retention.ms=86400000 retention.ms=3600000 changed=retention.ms", "tiered"},
 	}},
-	{"Local retention must be less than the total retention", []side{
+	{"Local retention must be less than the total retention", []boundary{
 		{"msk", "msk local.retention.ms=259200000", "msk local.retention.ms=259199999"},
 		{"msk", "msk local.retention.bytes=0 retention.bytes=0", "msk retention.bytes=0"},
 	}},
-	{"Local retention must equal the total retention when copying is disabled", []side{
+	{"Local retention must equal the total retention when copying is disabled", []boundary{
 		{"", "stopped local.retention.ms=86400000", "stopped local.retention.ms=604800000"},
 		{"", "stopped local.retention.bytes=-1 retention.bytes=-5", "stopped local.retention.bytes=-1"},
 	}},
-	{"Remote copy lag exceeds the local retention", []side{
+	{"Remote copy lag exceeds the local retention", []boundary{
 		{
 			"4.4", "tiered local.retention.ms=10 remote.copy.lag.ms=11",
 			"tiered local.retention.ms=10 remote.copy.lag.ms=10",
@@ -151,29 +152,29 @@ var facts = []struct {
 	}},
 
 	// Kafka supports disabling from 3.9 (KIP-950). Amazon MSK also does in earlier versions.
-	{"Disabling tiered storage deletes remote data", []side{
+	{"Disabling tiered storage deletes remote data", []boundary{
 		{"", "tiered local.retention.ms=86400000 -> flush.ms=5", "tiered -> tiered"},
 		{"4.1", "tiered -> remote.log.delete.on.disable=false", "flush.ms=5 -> flush.ms=6"},
 		{"msk 3.6", "tiered -> flush.ms=5", "tiered -> flush.ms=5 consent"},
 	}},
-	{"Kafka version does not support disabling tiered storage", []side{
+	{"Kafka version does not support disabling tiered storage", []boundary{
 		{"3.8", "tiered -> remote.log.delete.on.disable=true consent", "tiered -> tiered"},
 		{"3.9 zk", "tiered -> flush.ms=5", "tiered -> tiered"},
 	}},
-	{"Tiered storage frees no local disk", []side{
+	{"Tiered storage frees no local disk", []boundary{
 		{"", "tiered", "stopped"},
 		{"", "tiered", "tiered local.retention.ms=-2"},
 		{"", "tiered retention.bytes=5", "tiered local.retention.bytes=1"},
 	}},
-	{"Local retention ends before the next check", []side{
+	{"Local retention ends before the next check", []boundary{
 		{"3.7", "tiered local.retention.ms=299999", "tiered local.retention.ms=300000"},
 		{"", "tiered local.retention.bytes=0", "tiered local.retention.bytes=1"},
 	}},
-	{"Remote data is never deleted", []side{
+	{"Remote data is never deleted", []boundary{
 		{"", "tiered retention.ms=-1 inherited=retention.ms", "tiered retention.ms=-1"},
 	}},
 
-	{"Records outlive retention.ms", []side{
+	{"Records outlive retention.ms", []boundary{
 		{"", "tiered retention.ms=86400000", "tiered local.retention.ms=86400000"},
 		{"", "retention.ms=302399999", "retention.ms=302400000"},
 		{"", "retention.ms=60000", "retention.ms=60000 cleanup.policy=compact"},
@@ -183,12 +184,12 @@ var facts = []struct {
 		{"", "retention.ms=90000 -> retention.ms=80000", "retention.ms=80000 -> retention.ms=90000"},
 		{"", "-> retention.ms=90000", "retention.ms=90000 -> retention.ms=90000 cleanup.policy=delete"},
 	}},
-	{"Retention has no effect on a compacted topic", []side{
+	{"Retention has no effect on a compacted topic", []boundary{
 		{"", "cleanup.policy=compact retention.ms=5", "cleanup.policy=compact retention.ms=-1"},
 		{"", "cleanup.policy=compact retention.bytes=5", "cleanup.policy=compact,delete retention.bytes=5"},
 		{"", "cleanup.policy=compact -> cleanup.policy=compact retention.ms=999999999", "cleanup.policy=compact"},
 	}},
-	{"Topic can have too many segments", []side{
+	{"Topic can have too many segments", []boundary{
 		{"", "replicas=50 segment.ms=1000 retention.ms=2592000000", "replicas=50 segment.ms=3600000"},
 		{
 			"", "replicas=1 segment.bytes=1048576 retention.bytes=53687091200",
@@ -196,22 +197,22 @@ var facts = []struct {
 		},
 		{"", "replicas=9 segment.ms=60000", "replicas=9 segment.ms=60000 tiered local.retention.ms=86400000"},
 	}},
-	{"Retention appears to be in seconds", []side{
+	{"Retention appears to be in seconds", []boundary{
 		{"", "retention.ms=604800", "retention.ms=604801"},
 		{"", "retention.ms=2592000", "retention.ms=3628800"},
 	}},
-	{"Local retention still applies on Amazon MSK", []side{
+	{"Local retention still applies on Amazon MSK", []boundary{
 		{
 			"msk 3.8", "msk local.retention.ms=86400000 -> local.retention.ms=86400000 consent",
 			"msk -> flush.ms=5 consent",
 		},
 		{"msk 3.8", "msk -> local.retention.bytes=5 consent", "msk -> local.retention.ms=604800000 consent"},
 	}},
-	{"max.message.bytes exceeds the segment size", []side{
+	{"max.message.bytes exceeds the segment size", []boundary{
 		{"", "segment.bytes=1048576 max.message.bytes=1048589", "segment.bytes=1048576"},
 	}},
 	// A 1 MiB index has 87381 entries. The 87380 usable ones cover 4097 bytes each, or 357995860 in total.
-	{"Full index rolls segments early", []side{
+	{"Full index rolls segments early", []boundary{
 		{
 			"", "segment.index.bytes=1048576 segment.bytes=715991721",
 			"segment.index.bytes=1048576 segment.bytes=715991720",
@@ -223,25 +224,25 @@ func TestMessages_RuleBoundaries(t *testing.T) {
 	t.Parallel()
 	var messages []problem.Problem
 	shown := map[string]bool{}
-	for _, fact := range facts {
-		for _, side := range fact.sides {
-			titled := func(p problem.Problem) bool { return p.Title == fact.title }
-			if problems := cluster(side.on).Check(parse(side.keeps)); slices.ContainsFunc(problems, titled) {
-				t.Errorf("%s on %q with %q: %+v", fact.title, side.on, side.keeps, problems)
+	for _, rule := range ruleCases {
+		for _, tt := range rule.boundaries {
+			titled := func(p problem.Problem) bool { return p.Title == rule.title }
+			if problems := cluster(tt.cluster).Check(parseChange(tt.satisfies)); slices.ContainsFunc(problems, titled) {
+				t.Errorf("%s on %q with %q: %+v", rule.title, tt.cluster, tt.satisfies, problems)
 			}
-			problems := cluster(side.on).Check(parse(side.breaks))
+			problems := cluster(tt.cluster).Check(parseChange(tt.violates))
 			if i := slices.IndexFunc(problems, titled); i >= 0 {
-				add(&messages, shown, problems[i])
+				appendDistinct(&messages, shown, problems[i])
 			} else {
-				t.Errorf("%s on %q with %q: not reported in %+v", fact.title, side.on, side.breaks, problems)
+				t.Errorf("%s on %q with %q: not reported in %+v", rule.title, tt.cluster, tt.violates, problems)
 			}
 		}
 	}
 
 	for _, system := range []topicconfig.Support{topicconfig.SupportOff, topicconfig.SupportUnknown} {
 		tiering := topicconfig.Tiering{System: system}
-		add(&messages, shown, tiering.Check(parse("tiered"))[0])
-		if problems := tiering.Check(parse("flush.ms=5")); len(problems) != 0 {
+		appendDistinct(&messages, shown, tiering.Check(parseChange("tiered"))[0])
+		if problems := tiering.Check(parseChange("flush.ms=5")); len(problems) != 0 {
 			t.Errorf("an untiered topic must not require tiered storage: %+v", problems)
 		}
 	}
@@ -251,8 +252,8 @@ func TestMessages_RuleBoundaries(t *testing.T) {
 
 var values = regexp.MustCompile(` \([^()]*\)|\.(ms|bytes)|longer|larger|[-0-9]+( (d|h|min|s|ms|[KMG]iB))*`)
 
-// add appends a problem unless it differs from an earlier one only in its values.
-func add(messages *[]problem.Problem, shown map[string]bool, p problem.Problem) {
+// appendDistinct appends a problem unless it differs from an earlier one only in its values.
+func appendDistinct(messages *[]problem.Problem, shown map[string]bool, p problem.Problem) {
 	if text := fmt.Sprint(p.Severity, p.Title, values.ReplaceAllString(p.Detail, "")); !shown[text] {
 		shown[text] = true
 		*messages = append(*messages, p)
@@ -274,7 +275,7 @@ func TestCheck_UnknownAndUnchangedValues(t *testing.T) {
 		"changed=remote.storage.enable": "remote.storage.enable remote.storage.enable remote.storage.enable",
 	} {
 		var at []string
-		for _, p := range cluster("4.4").Check(parse(broken + more)) {
+		for _, p := range cluster("4.4").Check(parseChange(broken + more)) {
 			at = append(at, p.At) // errors suppress advice
 		}
 		if got := strings.Join(at, " "); got != want {
@@ -294,37 +295,37 @@ func TestCheck_NoSegmentAdviceIfServiceFixesSegments(t *testing.T) {
 	t.Parallel()
 	rules := topicconfig.ApsaraMQRules()
 	service := topicconfig.Tiering{Service: &rules}
-	if got := service.Check(parse("retention.ms=86400000 rate=1000")); len(got) != 0 {
+	if got := service.Check(parseChange("retention.ms=86400000 rate=1000")); len(got) != 0 {
 		t.Errorf("%+v", got)
 	}
 }
 
-// drawn has tiered storage settings as numbers, so that the oracle needs no parser.
-type drawn struct {
+// tieredSettings has tiered storage settings as numbers, so that the oracle needs no parser.
+type tieredSettings struct {
 	tiered, stopped                          bool
 	totalMs, localMs, totalBytes, localBytes int64
 }
 
 // draw favors values that are close to each other.
-func draw(t *rapid.T) drawn {
+func draw(t *rapid.T) tieredSettings {
 	near := []int64{0, 1, 2, 999, 1000, 1001, 259199999, 259200000, 604800000, math.MaxInt64}
 	total := rapid.SampledFrom(append([]int64{-1, -1, -1}, near...))
 	local := rapid.SampledFrom(append([]int64{-2, -2, -1}, near...))
-	return drawn{
+	return tieredSettings{
 		rapid.Bool().Draw(t, "tiered"), rapid.Bool().Draw(t, "stopped"),
 		total.Draw(t, "retention.ms"), local.Draw(t, "local.retention.ms"),
 		total.Draw(t, "retention.bytes"), local.Draw(t, "local.retention.bytes"),
 	}
 }
 
-func (d drawn) String() string {
+func (d tieredSettings) String() string {
 	return fmt.Sprintf("remote.storage.enable=%v remote.log.copy.disable=%v "+
 		"retention.ms=%d local.retention.ms=%d retention.bytes=%d local.retention.bytes=%d",
 		d.tiered, d.stopped, d.totalMs, d.localMs, d.totalBytes, d.localBytes)
 }
 
-// kafkaTakes is an independent oracle for the validation in LogConfig.java (Apache Kafka 4.4), except the copy lag.
-func (d drawn) kafkaTakes() bool {
+// kafkaAccepts is an independent oracle for the validation in LogConfig.java (Apache Kafka 4.4), except the copy lag.
+func (d tieredSettings) kafkaAccepts() bool {
 	if !d.tiered {
 		return true
 	}
@@ -346,17 +347,18 @@ func TestCheck_LocalRetentionMatchesKafka(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		d := draw(t)
-		problems := cluster(rapid.SampledFrom([]string{"", "3.9", "4.1", "4.4"}).Draw(t, "on")).Check(parse(d.String()))
-		if refused := len(problems) > 0 && problems[0].Severity == problem.Error; refused == d.kafkaTakes() {
+		problems := cluster(rapid.SampledFrom([]string{"", "3.9", "4.1", "4.4"}).Draw(t,
+			"on")).Check(parseChange(d.String()))
+		if refused := len(problems) > 0 && problems[0].Severity == problem.Error; refused == d.kafkaAccepts() {
 			t.Fatalf("%s: refused %v", d, refused)
 		}
 	})
 }
 
-var offer = regexp.MustCompile(`Set [a-z.]+ to (?:at least |at most )?(-?[a-z0-9]+)`)
+var suggestion = regexp.MustCompile(`Set [a-z.]+ to (?:at least |at most )?(-?[a-z0-9]+)`)
 
-// choices has values on both sides of each rule's boundary.
-var choices = map[string]string{
+// boundaryValues has values on both sides of each rule's boundary.
+var boundaryValues = map[string]string{
 	"retention.ms":                   "-1 0 1 999 1000 259199999 259200000 604800000 9223372036854775807",
 	"local.retention.ms":             "-2 -1 0 1 999 1000 299999 300000 259200000 604800000 9223372036854775807",
 	"retention.bytes":                "-1 0 1 1000 1048576 1073741824 9223372036854775807",
@@ -380,9 +382,9 @@ func TestCheck_SuggestedValuesAreValid(t *testing.T) {
 		pick := func(name string, values ...string) string { return rapid.SampledFrom(values).Draw(t, name) }
 		change := pick("before", "", "tiered ->", "flush.ms=5 ->") + " consent " +
 			pick("after", "", "tiered", "msk", "stopped")
-		for _, key := range slices.Sorted(maps.Keys(choices)) {
+		for _, key := range slices.Sorted(maps.Keys(boundaryValues)) {
 			if pick("set "+key, "no", "no", "yes") == "yes" {
-				change += " " + key + "=" + pick(key, strings.Fields(choices[key])...)
+				change += " " + key + "=" + pick(key, strings.Fields(boundaryValues[key])...)
 			}
 		}
 
@@ -393,14 +395,14 @@ func TestCheck_SuggestedValuesAreValid(t *testing.T) {
 			change += " remote.storage.enable=false" // these services have no tiered storage settings
 		}
 
-		problems := tiering.Check(parse(change))
+		problems := tiering.Check(parseChange(change))
 		for _, p := range problems {
-			offered := offer.FindStringSubmatch(p.Detail)
+			offered := suggestion.FindStringSubmatch(p.Detail)
 			if offered == nil {
 				continue
 			}
 
-			for _, q := range tiering.Check(parse(change + " " + p.At + "=" + offered[1])) {
+			for _, q := range tiering.Check(parseChange(change + " " + p.At + "=" + offered[1])) {
 				same := func(old problem.Problem) bool { return old.Title == q.Title && old.At == q.At }
 				if same(p) || q.Severity == problem.Error && !slices.ContainsFunc(problems, same) {
 					t.Fatalf("%s\n%+v\nwith the suggested value: %+v", change, p, q)

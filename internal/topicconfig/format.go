@@ -14,12 +14,12 @@ import (
 
 // Explain formats a setting for a message, as in "retention.ms = 604800000 (7 d)". Inherited values are marked as the
 // cluster's default.
-func (s Settings) Explain(key string, own bool) string {
+func (s Settings) Explain(key string, isOverride bool) string {
 	text := cmp.Or(s[key], `""`)
 	if n, err := s.Integer(key); err == nil {
-		text = amount(key, n)
+		text = formatValue(key, n)
 	}
-	if own {
+	if isOverride {
 		return key + " = " + text
 	}
 	if inner, ok := strings.CutSuffix(text, ")"); ok {
@@ -29,8 +29,8 @@ func (s Settings) Explain(key string, own bool) string {
 	return key + " = " + text + " (the cluster's default)"
 }
 
-// amount formats a value with its readable form, as in "604800000 (7 d)".
-func amount(key string, n int64) string {
+// formatValue formats a value with its readable form, as in "604800000 (7 d)".
+func formatValue(key string, n int64) string {
 	text := strconv.FormatInt(n, 10)
 	if readable := readable(key, n); readable != "" {
 		return text + " (" + readable + ")"
@@ -40,21 +40,21 @@ func amount(key string, n int64) string {
 
 func readable(key string, n int64) string {
 	switch {
-	case n == followTotal && strings.HasPrefix(key, "local."):
+	case n == sameAsTotal && strings.HasPrefix(key, "local."):
 		return "same as the total retention"
 	case n == -1 && strings.Contains(key, "retention."):
 		return "no limit"
 	case strings.HasSuffix(key, ".ms") && n >= 1000:
-		return span(n)
+		return formatDuration(n)
 	case strings.HasSuffix(key, ".bytes") && n >= kib:
-		return size(n)
+		return formatSize(n)
 	}
 
 	return ""
 }
 
-// span formats a duration, truncated to its two largest units.
-func span(ms int64) string {
+// formatDuration formats a duration, truncated to its two largest units.
+func formatDuration(ms int64) string {
 	if ms > 1000*yearMs {
 		return "more than 1000 years"
 	}
@@ -62,8 +62,8 @@ func span(ms int64) string {
 	return strings.Join(parts[:min(len(parts), 4)], " ")
 }
 
-// size formats bytes exactly if the result is short, and approximately otherwise.
-func size(n int64) string {
+// formatSize formats bytes exactly if the result is short, and approximately otherwise.
+func formatSize(n int64) string {
 	if exact := units.FormatBytes(n); len(exact) <= len("1023 GiB") {
 		return exact
 	}

@@ -3,9 +3,9 @@
 
 package topicconfig
 
-// leastOnMSK has the minimums for tiered topics on Amazon MSK. The source of the MSK rules is the MSK Developer Guide,
+// mskMinimums has the minimums for tiered topics on Amazon MSK. The source of the MSK rules is the MSK Developer Guide,
 // tiered storage and its topic-level configuration.
-var leastOnMSK = map[string]int64{SegmentBytes: 48 << 20, SegmentMs: 10 * minuteMs, RetentionMs: 3 * dayMs}
+var mskMinimums = map[string]int64{SegmentBytes: 48 << 20, SegmentMs: 10 * minuteMs, RetentionMs: 3 * dayMs}
 
 // checkMSKRestrictions checks Amazon MSK's additional rules for tiered topics. They are only warnings, because the
 // documentation
@@ -22,7 +22,7 @@ func checkMSKRestrictions(c *check) {
 			"is tiered, so Amazon MSK does not allow changing its cleanup policy. Set cleanup.policy to %s again.",
 			before)
 	}
-	if !c.tiered() {
+	if !c.isTiered() {
 		return
 	}
 
@@ -37,16 +37,17 @@ func checkMSKRestrictions(c *check) {
 		{SegmentMs, "segment.ms is too short for Amazon MSK"},
 		{RetentionMs, "retention.ms is too short for Amazon MSK"},
 	} {
-		if n, ok := c.number(rule.key); ok && n >= 0 && n < leastOnMSK[rule.key] {
+		if n, ok := c.number(rule.key); ok && n >= 0 && n < mskMinimums[rule.key] {
 			c.warnf(rule.title, keys{rule.key, RemoteStorageEnable},
 				"has %s, which is below Amazon MSK's minimum for tiered topics.%s",
-				c.value(rule.key), c.offer(rule.key, "at least ", leastOnMSK[rule.key]))
+				c.describe(rule.key), c.suggest(rule.key, "at least ", mskMinimums[rule.key]))
 		}
 	}
 
-	if n, ok := c.number(RetentionMs); !c.Own[RetentionMs] && ok && (n < 0 || n >= leastOnMSK[RetentionMs]) {
+	if n, ok := c.number(RetentionMs); !c.Overridden[RetentionMs] && ok && (n < 0 || n >= mskMinimums[RetentionMs]) {
 		c.warnf("Tiered topic requires an explicit retention.ms on Amazon MSK", keys{RetentionMs, RemoteStorageEnable},
-			"is tiered, so on Amazon MSK it cannot inherit %s.%s", c.value(RetentionMs), c.offer(RetentionMs, "", n))
+			"is tiered, so on Amazon MSK it cannot inherit %s.%s",
+			c.describe(RetentionMs), c.suggest(RetentionMs, "", n))
 	}
 }
 
@@ -56,11 +57,11 @@ func checkMSKRestrictions(c *check) {
 func checkMSKLocalRetention(c *check) {
 	for _, d := range dimensions {
 		local, total, ok := c.numbers(d.local, d.total)
-		if ok && c.MSK && c.wasTiered() && c.untiered() && !c.Version.AtLeast(3, 9) &&
+		if ok && c.MSK && c.wasTiered() && c.isUntiered() && !c.Version.AtLeast(3, 9) &&
 			local >= 0 && (total < 0 || local < total) {
 			c.warnf("Local retention still applies on Amazon MSK", keys{d.local, RemoteStorageEnable},
 				"has %s, which Amazon MSK enforces even after tiered storage is disabled. For %s to apply, remove %s.",
-				c.value(d.local), c.value(d.total), d.local)
+				c.describe(d.local), c.describe(d.total), d.local)
 		}
 	}
 }

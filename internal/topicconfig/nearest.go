@@ -9,12 +9,12 @@ import (
 
 // Nearest returns the most likely correction of a misspelled key, or "" if no candidate is close or the best two are
 // tied. It ignores case and treats underscores and hyphens as periods.
-func Nearest(key string, among []string) string {
+func Nearest(key string, candidates []string) string {
 	folded := fold(key)
 	// Allow one typo per five characters, up to three.
 	nearest, best, tied := "", min(3, len(folded)/5)+1, false
-	for _, candidate := range among {
-		switch d := distance(folded, fold(candidate)); {
+	for _, candidate := range candidates {
+		switch d := editDistance(folded, fold(candidate)); {
 		case d < best:
 			nearest, best, tied = candidate, d, false
 		case d == best:
@@ -32,9 +32,10 @@ func fold(key string) string {
 	return strings.NewReplacer("_", ".", "-", ".").Replace(strings.ToLower(strings.TrimSpace(key)))
 }
 
-// distance is the optimal string alignment distance: the number of insertions, deletions, substitutions and adjacent
+// editDistance is the optimal string alignment distance: the number of insertions, deletions, substitutions and
+// adjacent
 // transpositions that turn a into b.
-func distance(a, b string) int {
+func editDistance(a, b string) int {
 	var before, above []int
 	row := make([]int, len(b)+1)
 	for j := range row {

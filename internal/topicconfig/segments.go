@@ -18,20 +18,20 @@ const (
 // 4.0 upgrade notes announce that minimum, but 4.0 still accepts 14 bytes. Hosted services have their own limits.
 func checkSegmentSize(c *check) {
 	segment, ok := c.number(SegmentBytes)
-	if !ok || segment >= LeastSegmentBytes || c.Service != nil || c.MSK && c.tiered() {
+	if !ok || segment >= LeastSegmentBytes || c.Service != nil || c.MSK && c.isTiered() {
 		return
 	}
 
 	const title = "segment.bytes is too small"
-	offer := c.offer(SegmentBytes, "at least ", LeastSegmentBytes)
+	suggestion := c.suggest(SegmentBytes, "at least ", LeastSegmentBytes)
 	switch {
 	case c.Version.AtLeast(4, 1):
 		c.errorf(title, keys{SegmentBytes}, "has %s, which Kafka %s rejects.%s",
-			c.value(SegmentBytes), c.Version, offer)
+			c.describe(SegmentBytes), c.Version, suggestion)
 	case c.Version.Known():
 		c.warnf(title, keys{SegmentBytes},
 			"has %s, which prevents brokers from starting after an upgrade to Kafka 4.1 or later.%s",
-			c.value(SegmentBytes), offer)
+			c.describe(SegmentBytes), suggestion)
 	}
 }
 
@@ -42,7 +42,7 @@ func checkIndexSize(c *check) {
 	if index, ok := c.number(SegmentIndexBytes); ok && index < timeEntryBytes {
 		c.errorf("segment.index.bytes is too small", keys{SegmentIndexBytes},
 			"has %s, which is less than one index entry (12 bytes).%s",
-			c.value(SegmentIndexBytes), c.offer(SegmentIndexBytes, "", 10<<20))
+			c.describe(SegmentIndexBytes), c.suggest(SegmentIndexBytes, "", 10<<20))
 	}
 }
 
@@ -50,11 +50,11 @@ func checkIndexSize(c *check) {
 func checkRetentionUnit(c *check) {
 	policy, _ := c.policy()
 	for _, key := range []string{RetentionMs, LocalRetentionMs} {
-		applies := c.copies() || key == RetentionMs && policy.Delete
+		applies := c.isCopying() || key == RetentionMs && policy.Delete
 		if ms, ok := c.number(key); ok && applies && looksLikeSeconds(ms) {
 			c.warnf("Retention appears to be in seconds",
 				keys{key}, "has %s, because the unit is milliseconds. For %s, set %s to %d.",
-				c.value(key), span(ms*1000), key, ms*1000)
+				c.describe(key), formatDuration(ms*1000), key, ms*1000)
 		}
 	}
 }

@@ -50,7 +50,7 @@ func MSKExpressRules() Rules {
 		CleanupPolicy, "compression.type", "delete.retention.ms", MaxMessageBytes, MessageTimestampAfterMaxMs,
 		"message.timestamp.before.max.ms", MessageTimestampType, "min.compaction.lag.ms", RetentionBytes, RetentionMs,
 	)
-	rules.limit("max.compaction.lag.ms", from(7*dayMs))
+	rules.limit("max.compaction.lag.ms", atLeast(7*dayMs))
 	return rules
 }
 
@@ -98,7 +98,7 @@ func (r Rules) Fit(key string, n int64) (int64, bool) {
 	if !limits.bounded() {
 		return n, r.Allows(key)
 	}
-	return min(n, limits.Most), n >= limits.Least
+	return min(n, limits.Max), n >= limits.Min
 }
 
 // Check validates the value of an allowed setting against the service's range.

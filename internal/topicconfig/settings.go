@@ -175,7 +175,7 @@ func (s Settings) Policy() (Policy, error) {
 		case "compact":
 			policy.Compact = true
 		default:
-			return Policy{}, &InvalidError{CleanupPolicy, s[CleanupPolicy], policies.want(CleanupPolicy)}
+			return Policy{}, &InvalidError{CleanupPolicy, s[CleanupPolicy], cleanupPolicies.describe(CleanupPolicy)}
 		}
 	}
 

@@ -158,23 +158,24 @@ func TestDiff_OmitsEquivalentValues(t *testing.T) {
 func TestCheckAs_UsesDeclaredType(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
-		as                 topicconfig.Type
-		right, same, wrong string
+		as                   topicconfig.Type
+		valid, same, invalid string
 	}{
 		{topicconfig.Bool, "true", " TRUE", "yes"},
 		{topicconfig.Int, "5", "05", "5000000000"},
 		{topicconfig.Long, "5000000000", " 5000000000", "much"},
 		{topicconfig.Double, "0.5", "0.50", "half"},
 	} {
-		if err := topicconfig.CheckAs(c.as, "vendor.key", c.right); err != nil {
-			t.Errorf("%q: %v", c.right, err)
+		if err := topicconfig.CheckAs(c.as, "vendor.key", c.valid); err != nil {
+			t.Errorf("%q: %v", c.valid, err)
 		}
-		if err := topicconfig.CheckAs(c.as, "vendor.key", c.wrong); err == nil || err.Key != "vendor.key" {
-			t.Errorf("%q is accepted", c.wrong)
+		if err := topicconfig.CheckAs(c.as, "vendor.key", c.invalid); err == nil || err.Key != "vendor.key" {
+			t.Errorf("%q is accepted", c.invalid)
 		}
-		same, other := topicconfig.EqualAs(c.as, "k", c.right, c.same), topicconfig.EqualAs(c.as, "k", c.right, c.wrong)
+		same, other := topicconfig.EqualAs(c.as, "k", c.valid, c.same),
+			topicconfig.EqualAs(c.as, "k", c.valid, c.invalid)
 		if !same || other {
-			t.Errorf("%q must equal %q and not %q", c.right, c.same, c.wrong)
+			t.Errorf("%q must equal %q and not %q", c.valid, c.same, c.invalid)
 		}
 	}
 }

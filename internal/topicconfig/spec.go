@@ -110,27 +110,27 @@ type Spec struct {
 // Limits restricts the values of a setting beyond its type.
 type Limits struct {
 	// The inclusive range of a number. If both are 0, any number is allowed.
-	Least, Most int64
+	Min, Max int64
 	// NotZero excludes 0 from the range.
 	NotZero bool
-	// Words are the allowed strings or list items. If it is empty, any are allowed.
-	Words []string
-	// Filled forbids an empty list.
-	Filled bool
+	// OneOf are the allowed strings or list items. If it is empty, any are allowed.
+	OneOf []string
+	// NotEmpty forbids an empty list.
+	NotEmpty bool
 	// Replicas requires a list of partition:broker pairs, or a single *.
 	Replicas bool
 }
 
-func from(least int64) Limits {
-	return Limits{Least: least, Most: math.MaxInt64}
+func atLeast(minimum int64) Limits {
+	return Limits{Min: minimum, Max: math.MaxInt64}
 }
 
-func between(least, most int64) Limits {
-	return Limits{Least: least, Most: most}
+func between(minimum, maximum int64) Limits {
+	return Limits{Min: minimum, Max: maximum}
 }
 
 func oneOf(words ...string) Limits {
-	return Limits{Words: words}
+	return Limits{OneOf: words}
 }
 
 const (
@@ -142,9 +142,9 @@ const (
 )
 
 var (
-	anything = Limits{}
-	replicas = Limits{Replicas: true}
-	policies = Limits{Words: []string{"delete", "compact"}, Filled: true}
+	unrestricted    = Limits{}
+	replicaList     = Limits{Replicas: true}
+	cleanupPolicies = Limits{OneOf: []string{"delete", "compact"}, NotEmpty: true}
 )
 
 // specs follows LogConfig.java, ServerTopicConfigSynonyms.java, BrokerCompressionType.java and CompressionType.java in
@@ -158,10 +158,10 @@ var (
 // It is rejected here, because it is more likely a mistake. Unlimited retention.ms and retention.bytes have the same
 // effect.
 var specs = []Spec{
-	{CleanupPolicy, List, "delete", policies, []string{"log.cleanup.policy"}},
+	{CleanupPolicy, List, "delete", cleanupPolicies, []string{"log.cleanup.policy"}},
 	{
 		"compression.gzip.level", Int, "-1",
-		Limits{Least: -1, Most: 9, NotZero: true},
+		Limits{Min: -1, Max: 9, NotZero: true},
 		[]string{"compression.gzip.level"},
 	},
 	{"compression.lz4.level", Int, "9", between(1, 17), []string{"compression.lz4.level"}},
@@ -171,52 +171,52 @@ var specs = []Spec{
 		[]string{"compression.type"},
 	},
 	{"compression.zstd.level", Int, "3", between(-131072, 22), []string{"compression.zstd.level"}},
-	{"delete.retention.ms", Long, "86400000", from(0), []string{"log.cleaner.delete.retention.ms"}},
-	{"errors.deadletterqueue.group.enable", Bool, "false", anything, nil},
-	{FileDeleteDelayMs, Long, "60000", from(0), []string{"log.segment.delete.delay.ms"}},
-	{"flush.messages", Long, maxLong, from(0), []string{"log.flush.interval.messages"}},
-	{"flush.ms", Long, maxLong, from(0), []string{"log.flush.interval.ms", "log.flush.scheduler.interval.ms"}},
-	{FollowerThrottledReplicas, List, "", replicas, nil},
-	{IndexIntervalBytes, Int, "4096", from(0), []string{"log.index.interval.bytes"}},
-	{LeaderThrottledReplicas, List, "", replicas, nil},
-	{LocalRetentionBytes, Long, "-2", from(-2), []string{"log.local.retention.bytes"}},
-	{LocalRetentionMs, Long, "-2", from(-2), []string{"log.local.retention.ms"}},
-	{"max.compaction.lag.ms", Long, maxLong, from(1), []string{"log.cleaner.max.compaction.lag.ms"}},
+	{"delete.retention.ms", Long, "86400000", atLeast(0), []string{"log.cleaner.delete.retention.ms"}},
+	{"errors.deadletterqueue.group.enable", Bool, "false", unrestricted, nil},
+	{FileDeleteDelayMs, Long, "60000", atLeast(0), []string{"log.segment.delete.delay.ms"}},
+	{"flush.messages", Long, maxLong, atLeast(0), []string{"log.flush.interval.messages"}},
+	{"flush.ms", Long, maxLong, atLeast(0), []string{"log.flush.interval.ms", "log.flush.scheduler.interval.ms"}},
+	{FollowerThrottledReplicas, List, "", replicaList, nil},
+	{IndexIntervalBytes, Int, "4096", atLeast(0), []string{"log.index.interval.bytes"}},
+	{LeaderThrottledReplicas, List, "", replicaList, nil},
+	{LocalRetentionBytes, Long, "-2", atLeast(-2), []string{"log.local.retention.bytes"}},
+	{LocalRetentionMs, Long, "-2", atLeast(-2), []string{"log.local.retention.ms"}},
+	{"max.compaction.lag.ms", Long, maxLong, atLeast(1), []string{"log.cleaner.max.compaction.lag.ms"}},
 	{
 		"max.decompressed.message.bytes", Int, "2147483639",
 		between(1, 2147483639),
 		[]string{"max.decompressed.message.bytes"},
 	},
-	{MaxMessageBytes, Int, "1048588", from(0), []string{"message.max.bytes"}},
-	{"message.downconversion.enable", Bool, "true", anything, []string{"log.message.downconversion.enable"}},
-	{"message.format.version", Text, "3.0-IV1", anything, []string{"log.message.format.version"}},
-	{MessageTimestampAfterMaxMs, Long, "3600000", from(0), []string{"log.message.timestamp.after.max.ms"}},
-	{"message.timestamp.before.max.ms", Long, maxLong, from(0), []string{"log.message.timestamp.before.max.ms"}},
+	{MaxMessageBytes, Int, "1048588", atLeast(0), []string{"message.max.bytes"}},
+	{"message.downconversion.enable", Bool, "true", unrestricted, []string{"log.message.downconversion.enable"}},
+	{"message.format.version", Text, "3.0-IV1", unrestricted, []string{"log.message.format.version"}},
+	{MessageTimestampAfterMaxMs, Long, "3600000", atLeast(0), []string{"log.message.timestamp.after.max.ms"}},
+	{"message.timestamp.before.max.ms", Long, maxLong, atLeast(0), []string{"log.message.timestamp.before.max.ms"}},
 	{
 		MessageTimestampType, Text, "CreateTime",
 		oneOf("CreateTime", "LogAppendTime"),
 		[]string{"log.message.timestamp.type"},
 	},
 	{"min.cleanable.dirty.ratio", Double, "0.5", between(0, 1), []string{"log.cleaner.min.cleanable.ratio"}},
-	{"min.compaction.lag.ms", Long, "0", from(0), []string{"log.cleaner.min.compaction.lag.ms"}},
-	{MinInsyncReplicas, Int, "1", from(1), []string{"min.insync.replicas"}},
-	{"preallocate", Bool, "false", anything, []string{"log.preallocate"}},
-	{RemoteCopyLagBytes, Long, "-1", from(-1), []string{"log.remote.copy.lag.bytes"}},
-	{RemoteCopyLagMs, Long, "0", from(-1), []string{"log.remote.copy.lag.ms"}},
-	{RemoteLogCopyDisable, Bool, "false", anything, nil},
-	{RemoteLogDeleteOnDisable, Bool, "false", anything, nil},
-	{RemoteStorageEnable, Bool, "false", anything, nil},
-	{RetentionBytes, Long, "-1", anything, []string{"log.retention.bytes"}},
+	{"min.compaction.lag.ms", Long, "0", atLeast(0), []string{"log.cleaner.min.compaction.lag.ms"}},
+	{MinInsyncReplicas, Int, "1", atLeast(1), []string{"min.insync.replicas"}},
+	{"preallocate", Bool, "false", unrestricted, []string{"log.preallocate"}},
+	{RemoteCopyLagBytes, Long, "-1", atLeast(-1), []string{"log.remote.copy.lag.bytes"}},
+	{RemoteCopyLagMs, Long, "0", atLeast(-1), []string{"log.remote.copy.lag.ms"}},
+	{RemoteLogCopyDisable, Bool, "false", unrestricted, nil},
+	{RemoteLogDeleteOnDisable, Bool, "false", unrestricted, nil},
+	{RemoteStorageEnable, Bool, "false", unrestricted, nil},
+	{RetentionBytes, Long, "-1", unrestricted, []string{"log.retention.bytes"}},
 	{
 		RetentionMs, Long, "604800000",
-		from(-1),
+		atLeast(-1),
 		[]string{"log.retention.ms", "log.retention.minutes", "log.retention.hours"},
 	},
-	{SegmentBytes, Int, "1073741824", from(14), []string{"log.segment.bytes"}},
-	{SegmentIndexBytes, Int, "10485760", from(4), []string{"log.index.size.max.bytes"}},
-	{SegmentJitterMs, Long, "0", from(0), []string{"log.roll.jitter.ms", "log.roll.jitter.hours"}},
-	{SegmentMs, Long, "604800000", from(1), []string{"log.roll.ms", "log.roll.hours"}},
-	{"unclean.leader.election.enable", Bool, "false", anything, []string{"unclean.leader.election.enable"}},
+	{SegmentBytes, Int, "1073741824", atLeast(14), []string{"log.segment.bytes"}},
+	{SegmentIndexBytes, Int, "10485760", atLeast(4), []string{"log.index.size.max.bytes"}},
+	{SegmentJitterMs, Long, "0", atLeast(0), []string{"log.roll.jitter.ms", "log.roll.jitter.hours"}},
+	{SegmentMs, Long, "604800000", atLeast(1), []string{"log.roll.ms", "log.roll.hours"}},
+	{"unclean.leader.election.enable", Bool, "false", unrestricted, []string{"unclean.leader.election.enable"}},
 }
 
 var specsByKey = func() map[string]Spec {

@@ -17,12 +17,12 @@ import (
 
 // Special values of local retention (LogConfig.java, Apache Kafka 4.4).
 const (
-	followTotal = -2
+	sameAsTotal = -2
 	noLimit     = -1
 )
 
 // dimension groups the settings of either time-based or size-based retention.
-type dimension struct{ local, total, lag, longer string }
+type dimension struct{ local, total, lag, comparative string }
 
 var (
 	byTime     = dimension{LocalRetentionMs, RetentionMs, RemoteCopyLagMs, "longer"}
@@ -36,12 +36,12 @@ var (
 func checkClusterSupport(c *check) {
 	switch {
 	case c.predatesTiering():
-		overrides := slices.DeleteFunc(TieredKeys(), func(key string) bool { return !c.Own[key] })
+		overrides := slices.DeleteFunc(TieredKeys(), func(key string) bool { return !c.Overridden[key] })
 		c.errorf("Kafka version does not support tiered storage", overrides,
 			"cannot use tiered storage, which requires Kafka 3.6 or later: this cluster runs %s. Remove the tiered "+
 				"storage settings, or upgrade the cluster.\nFor 2.8.2.tiered on Amazon MSK, set platform = \"msk\".",
 			c.Version)
-	case !c.tiered():
+	case !c.isTiered():
 	case c.System == SupportOff:
 		c.errorf("Tiered storage is disabled on the cluster", TieredKeys(),
 			"cannot use tiered storage, because the cluster has remote.log.storage.system.enable = false. Remove %s, "+
@@ -67,22 +67,23 @@ func (t Tiering) predatesTiering() bool {
 // (RLMExpirationTask).
 func checkCleanupPolicy(c *check) {
 	policy, ok := c.policy()
-	about := keys{CleanupPolicy, RemoteStorageEnable}
+	involved := keys{CleanupPolicy, RemoteStorageEnable}
 	const emptyPolicy = "Tiered topic has an empty cleanup.policy"
 	switch {
-	case !ok || !c.tiered():
+	case !ok || !c.isTiered():
 	case policy.Compact:
-		c.errorf("Tiered topic cannot be compacted", about,
+		c.errorf("Tiered topic cannot be compacted", involved,
 			"has %s, but tiered storage does not support compaction. Set cleanup.policy to delete, or remove %s.",
-			c.value(CleanupPolicy), RemoteStorageEnable)
+			c.describe(CleanupPolicy), RemoteStorageEnable)
 	case policy.Delete:
 	case c.Version == Version{4, 1}:
-		c.errorf(emptyPolicy, about, "has %s, which Kafka 4.1 rejects on a tiered topic. Set cleanup.policy to delete.",
-			c.value(CleanupPolicy))
+		c.errorf(emptyPolicy, involved,
+			"has %s, which Kafka 4.1 rejects on a tiered topic. Set cleanup.policy to delete.",
+			c.describe(CleanupPolicy))
 	default:
-		c.warnf(emptyPolicy, about,
+		c.warnf(emptyPolicy, involved,
 			"has %s, but Kafka still enforces %s and %s on a tiered topic. Set cleanup.policy to delete.",
-			c.value(CleanupPolicy), RetentionMs, RetentionBytes)
+			c.describe(CleanupPolicy), RetentionMs, RetentionBytes)
 	}
 }
 
@@ -93,8 +94,8 @@ func checkSettingVersions(c *check) {
 	for _, key := range []string{RemoteLogCopyDisable, RemoteLogDeleteOnDisable, RemoteCopyLagMs, RemoteCopyLagBytes} {
 		since := KeySince(key)
 		switch {
-		case !c.Own[key] || c.Unknown[key] || !c.lacks(since) || c.predatesTiering():
-		case key == RemoteLogDeleteOnDisable && !c.MSK && c.wasTiered() && c.untiered():
+		case !c.Overridden[key] || c.Unknown[key] || !c.lacks(since) || c.predatesTiering():
+		case key == RemoteLogDeleteOnDisable && !c.MSK && c.wasTiered() && c.isUntiered():
 		default:
 			c.errorf("Tiered storage setting requires a newer Kafka version", keys{key},
 				"sets %s, which requires Kafka %s or later in KRaft mode. Remove the setting.", key, since)
@@ -112,36 +113,39 @@ func (t Tiering) lacks(since Version) bool {
 func checkLocalRetention(c *check) {
 	for _, d := range dimensions {
 		local, total, ok := c.numbers(d.local, d.total)
-		most := c.mostLocal(total)
-		if !ok || !c.tiered() || c.stopped() || total < 0 || local == followTotal || local != noLimit && local <= most {
+		maximum := c.maxLocalRetention(total)
+		if !ok || !c.isTiered() || c.isCopyDisabled() || total < 0 || local == sameAsTotal || local != noLimit &&
+			local <= maximum {
 			continue
 		}
 
-		severity, title, is := problem.Error, "Local retention exceeds the total retention", "is "+d.longer+" than"
+		severity, title, relation := problem.Error, "Local retention exceeds the total retention",
+			"is "+d.comparative+" than"
 		if local == total { // Kafka itself allows this
-			severity, title, is = problem.Warning, "Local retention must be less than the total retention",
+			severity, title, relation = problem.Warning, "Local retention must be less than the total retention",
 				"on Amazon MSK must be less than"
 		}
 
-		both := ""
+		orderHint := ""
 		if c.Changed[d.total] && !c.Changed[d.local] { // another resource may manage the local retention
-			both = fmt.Sprintf("\nIf this plan lowers both, apply %s first, or set both in the topic's config.",
+			orderHint = fmt.Sprintf("\nIf this plan lowers both, apply %s first, or set both in the topic's config.",
 				d.local)
 		}
 
 		c.add(severity, title, keys{d.local, d.total, RemoteStorageEnable, RemoteLogCopyDisable},
 			fmt.Sprintf("has %s, which %s %s. Set %s to at most %s, or raise %s.%s",
-				c.value(d.local), is, c.value(d.total), d.local, amount(d.local, most), d.total, both))
+				c.describe(d.local), relation, c.describe(d.total), d.local, formatValue(d.local, maximum), d.total,
+				orderHint))
 	}
 }
 
-// mostLocal returns the largest valid local retention for a finite total, or -2 if no value is small enough.
-func (c *check) mostLocal(total int64) int64 {
+// maxLocalRetention returns the largest valid local retention for a finite total, or -2 if no value is small enough.
+func (c *check) maxLocalRetention(total int64) int64 {
 	switch {
 	case !c.MSK:
 		return total
 	case total == 0:
-		return followTotal
+		return sameAsTotal
 	}
 	return total - 1
 }
@@ -149,18 +153,18 @@ func (c *check) mostLocal(total int64) int64 {
 // checkCopyDisabled requires local retention to be -2 or equal to the total if copying is disabled (KIP-950, Kafka
 // 3.9).
 func checkCopyDisabled(c *check) {
-	if !c.stopped() {
+	if !c.isCopyDisabled() {
 		return
 	}
 
 	for _, d := range dimensions {
 		local, total, ok := c.numbers(d.local, d.total)
-		if ok && local != followTotal && local != total {
+		if ok && local != sameAsTotal && local != total {
 			c.errorf("Local retention must equal the total retention when copying is disabled",
 				keys{d.local, RemoteLogCopyDisable, d.total, RemoteStorageEnable},
 				"has %s and %s = true. When copying is disabled, the brokers must keep new data for the full %s. Set "+
 					"%s to -2.",
-				c.value(d.local), RemoteLogCopyDisable, d.total, d.local)
+				c.describe(d.local), RemoteLogCopyDisable, d.total, d.local)
 		}
 	}
 }
@@ -170,9 +174,9 @@ func checkCopyLag(c *check) {
 	for _, d := range dimensions {
 		lag, ok := c.number(d.lag)
 		limit, okLimit := c.localLimit(d)
-		if c.tiered() && !c.Version.Before(4, 4) && ok && okLimit && limit >= 0 && lag > limit {
+		if c.isTiered() && !c.Version.Before(4, 4) && ok && okLimit && limit >= 0 && lag > limit {
 			c.errorf("Remote copy lag exceeds the local retention", keys{d.lag, d.local, d.total, RemoteStorageEnable},
-				"has %s, which exceeds its local retention.%s", c.value(d.lag), c.offer(d.lag, "at most ", limit))
+				"has %s, which exceeds its local retention.%s", c.describe(d.lag), c.suggest(d.lag, "at most ", limit))
 		}
 	}
 }
@@ -182,7 +186,7 @@ func checkCopyLag(c *check) {
 func (c *check) localLimit(d dimension) (int64, bool) {
 	local, total, ok := c.numbers(d.local, d.total)
 	switch {
-	case local == followTotal:
+	case local == sameAsTotal:
 		return total, ok
 	case total < 0:
 		return local, ok
@@ -190,7 +194,7 @@ func (c *check) localLimit(d dimension) (int64, bool) {
 		local = total
 	}
 
-	return max(min(local, c.mostLocal(total)), 0), ok
+	return max(min(local, c.maxLocalRetention(total)), 0), ok
 }
 
 // checkDisabling requires consent to disable tiered storage, which deletes the remote data (KIP-950, Kafka 3.9). A flag
@@ -199,11 +203,11 @@ func (c *check) localLimit(d dimension) (int64, bool) {
 // Older versions accept the change but orphan the remote data, so the provider rejects it there. Amazon MSK supports
 // disabling in all its versions, through its own setting.
 func checkDisabling(c *check) {
-	if !c.wasTiered() || !c.untiered() {
+	if !c.wasTiered() || !c.isUntiered() {
 		return
 	}
 
-	about := keys{RemoteStorageEnable}
+	involved := keys{RemoteStorageEnable}
 	const (
 		readOnly = "To stop copying and keep the data until it expires, keep tiered storage enabled, remove the " +
 			"local retention and set \"remote.log.copy.disable\" = \"true\"."
@@ -212,26 +216,26 @@ func checkDisabling(c *check) {
 	)
 
 	consent := "delete_remote_data_on_disable = true"
-	if c.Own[RemoteLogDeleteOnDisable] && !c.After.IsTrue(RemoteLogDeleteOnDisable) {
+	if c.Overridden[RemoteLogDeleteOnDisable] && !c.After.IsTrue(RemoteLogDeleteOnDisable) {
 		consent += " and remove " + RemoteLogDeleteOnDisable
 	}
 
 	switch old := c.lacks(Version{3, 9}); {
 	case old && !c.MSK:
-		c.errorf("Kafka version does not support disabling tiered storage", about,
+		c.errorf("Kafka version does not support disabling tiered storage", involved,
 			"would leave unreadable data behind in the remote tier. Keep tiered storage enabled until the cluster "+
 				"runs Kafka 3.9 or later in KRaft mode.\n%s", unmanage)
-	case c.MayDelete: // package plan warns, with the amount
+	case c.MayDeleteRemote: // package plan warns, with the amount
 	default:
-		ways := []string{
+		fixes := []string{
 			"To accept the loss, set " + consent + ". Before a destroy, apply that first.",
 			readOnly, unmanage,
 		}
 		if old {
-			ways = slices.Delete(ways, 1, 2)
+			fixes = slices.Delete(fixes, 1, 2)
 		}
-		c.errorf("Disabling tiered storage deletes remote data", about,
-			"loses %s if tiered storage is disabled.\n%s", describeRemoteOnlyData(c), strings.Join(ways, "\n"))
+		c.errorf("Disabling tiered storage deletes remote data", involved,
+			"loses %s if tiered storage is disabled.\n%s", describeRemoteOnlyData(c), strings.Join(fixes, "\n"))
 	}
 }
 
@@ -245,11 +249,11 @@ func describeRemoteOnlyData(c *check) string {
 		limit, ok := was.localLimit(d)
 		total, _ := was.number(d.total)
 		switch {
-		case !ok || !was.copies() || limit < 0 || total >= 0 && limit >= total:
+		case !ok || !was.isCopying() || limit < 0 || total >= 0 && limit >= total:
 		case d == byTime:
-			lost = append(lost, "older than "+span(limit))
+			lost = append(lost, "older than "+formatDuration(limit))
 		default:
-			lost = append(lost, "beyond the newest "+size(limit)+" of a partition")
+			lost = append(lost, "beyond the newest "+formatSize(limit)+" of a partition")
 		}
 	}
 

@@ -37,7 +37,7 @@ func TestCheck_TieredStorageRequiresVersion(t *testing.T) {
 		tiering := cluster(tt.cluster)
 		tiering.System = tt.system
 
-		problems := tiering.Check(parse(tt.change))
+		problems := tiering.Check(parseChange(tt.change))
 		rejected := len(problems) > 0 && problems[0].Severity == problem.Error
 		if rejected != tt.rejected || rejected && !strings.Contains(problems[0].Detail, "requires Kafka 3.6") {
 			t.Errorf("%s on %q: %+v", tt.change, tt.cluster, problems)

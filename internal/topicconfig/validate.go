@@ -45,40 +45,40 @@ func (s Spec) check(value string) *InvalidError {
 	if err != nil {
 		return err
 	}
-	if !s.Limits.allow(s.Type, value, normal) {
-		return &InvalidError{s.Key, value, s.Limits.want(s.Key)}
+	if !s.Limits.allows(s.Type, value, normal) {
+		return &InvalidError{s.Key, value, s.Limits.describe(s.Key)}
 	}
 	return nil
 }
 
-// allow reports whether a value is within the limits. It needs both the raw and the normalized form.
-func (l Limits) allow(as Type, written, normal string) bool {
+// allows reports whether a value is within the limits. It needs both the raw and the normalized form.
+func (l Limits) allows(as Type, raw, normal string) bool {
 	switch {
 	case as == Double && l.bounded():
 		n, err := strconv.ParseFloat(normal, 64)
-		return err == nil && n >= float64(l.Least) && n <= float64(l.Most)
+		return err == nil && n >= float64(l.Min) && n <= float64(l.Max)
 	case l.bounded():
 		n, err := strconv.ParseInt(normal, 10, 64)
-		return err == nil && n >= l.Least && n <= l.Most && (n != 0 || !l.NotZero)
+		return err == nil && n >= l.Min && n <= l.Max && (n != 0 || !l.NotZero)
 	case as == List:
-		return l.allowList(written)
+		return l.allowsList(raw)
 	}
 
-	return len(l.Words) == 0 || slices.Contains(l.Words, normal)
+	return len(l.OneOf) == 0 || slices.Contains(l.OneOf, normal)
 }
 
-// allowList checks a raw list. Kafka rejects an empty item, such as after a trailing comma, in a list of enumerated
+// allowsList checks a raw list. Kafka rejects an empty item, such as after a trailing comma, in a list of enumerated
 // values but not in a list of replicas (ThrottledReplicaListValidator, Apache Kafka 4.4).
-func (l Limits) allowList(written string) bool {
-	if strings.TrimSpace(written) == "" {
-		return !l.Filled
+func (l Limits) allowsList(raw string) bool {
+	if strings.TrimSpace(raw) == "" {
+		return !l.NotEmpty
 	}
 
-	items := strings.Split(written, ",")
+	items := strings.Split(raw, ",")
 	for _, item := range items {
 		item = strings.TrimSpace(item)
 		switch {
-		case len(l.Words) > 0 && !slices.Contains(l.Words, item):
+		case len(l.OneOf) > 0 && !slices.Contains(l.OneOf, item):
 			return false
 		case l.Replicas && item != "" && !isReplica(item) && (item != "*" || len(items) > 1):
 			return false
@@ -99,23 +99,23 @@ func isDigits(text string) bool {
 }
 
 func (l Limits) bounded() bool {
-	return l.Least != 0 || l.Most != 0
+	return l.Min != 0 || l.Max != 0
 }
 
-// want completes the sentence "must be …".
-func (l Limits) want(key string) string {
+// describe completes the sentence "must be …".
+func (l Limits) describe(key string) string {
 	switch {
 	case key == CleanupPolicy:
 		return "delete, compact, or both separated by a comma"
 	case l.Replicas:
 		return "*, or a list of partition:broker such as 0:1,1:2"
-	case len(l.Words) > 0:
-		return "one of " + strings.Join(l.Words, ", ")
+	case len(l.OneOf) > 0:
+		return "one of " + strings.Join(l.OneOf, ", ")
 	case l.NotZero:
-		return fmt.Sprintf("%d, or from 1 to %d", l.Least, l.Most)
-	case l.Most == math.MaxInt64:
-		return "at least " + amount(key, l.Least)
+		return fmt.Sprintf("%d, or from 1 to %d", l.Min, l.Max)
+	case l.Max == math.MaxInt64:
+		return "at least " + formatValue(key, l.Min)
 	}
 
-	return "from " + amount(key, l.Least) + " to " + amount(key, l.Most)
+	return "from " + formatValue(key, l.Min) + " to " + formatValue(key, l.Max)
 }

@@ -22,18 +22,18 @@ func ParseVersion(text string) (Version, error) {
 
 	parts := strings.SplitN(strings.TrimPrefix(trimmed, "v"), ".", 3)
 	if len(parts) < 2 || !isDigits(parts[0]) || !isDigits(parts[1]) || len(parts) == 3 && parts[2] == "" {
-		return Version{}, notAVersion(text)
+		return Version{}, invalidVersionError(text)
 	}
 
 	major, errMajor := strconv.Atoi(parts[0])
 	minor, errMinor := strconv.Atoi(parts[1])
 	if errMajor != nil || errMinor != nil || major == 0 {
-		return Version{}, notAVersion(text)
+		return Version{}, invalidVersionError(text)
 	}
 	return Version{major, minor}, nil
 }
 
-func notAVersion(text string) error {
+func invalidVersionError(text string) error {
 	return fmt.Errorf("%q is not a valid Kafka version: use a major and a minor number, such as 4.1", text)
 }
 

@@ -16,8 +16,8 @@ type unit struct {
 	shift uint
 }
 
-// unitsDown lists the IEC units that fit in an int64, largest first.
-var unitsDown = []unit{
+// iecUnits lists the IEC units that fit in an int64, largest first.
+var iecUnits = []unit{
 	{"EiB", 60}, {"PiB", 50}, {"TiB", 40}, {"GiB", 30}, {"MiB", 20}, {"KiB", 10},
 }
 
@@ -60,8 +60,8 @@ func ParseBytes(text string) (int64, error) {
 
 // scale multiplies a decimal number by 2^shift, using only integer arithmetic.
 func scale(text, number string, shift uint) (int64, error) {
-	whole, fraction, pointed := strings.Cut(number, ".")
-	if whole == "" || (pointed && fraction == "") || strings.Contains(fraction, ".") {
+	whole, fraction, hasPoint := strings.Cut(number, ".")
+	if whole == "" || (hasPoint && fraction == "") || strings.Contains(fraction, ".") {
 		return 0, fmt.Errorf("%q is not a valid size: use a decimal number and an optional unit, such as 1.5GiB",
 			text)
 	}
@@ -94,7 +94,7 @@ func parseUnit(suffix string) (uint, error) {
 		return 0, nil
 	}
 
-	for _, u := range unitsDown {
+	for _, u := range iecUnits {
 		initial := u.name[:1]
 		if strings.EqualFold(suffix, u.name) || strings.EqualFold(suffix, initial+"i") {
 			return u.shift, nil
@@ -117,7 +117,7 @@ func FormatBytes(n int64) string {
 		sign = "-"
 	}
 
-	for _, u := range unitsDown {
+	for _, u := range iecUnits {
 		one := new(big.Int).Lsh(big.NewInt(1), u.shift)
 		if magnitude.Cmp(one) < 0 {
 			continue
@@ -154,7 +154,7 @@ func Readable(n *big.Int) string {
 // ReadableAs formats n in the unit that [Readable] would choose for other, so that the rows of a table are easy to
 // compare.
 func ReadableAs(n, other *big.Int) string {
-	for _, u := range unitsDown {
+	for _, u := range iecUnits {
 		one := new(big.Int).Lsh(big.NewInt(1), u.shift)
 		if other.CmpAbs(one) < 0 {
 			continue

@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// spans lists the units of time, longest first.
-var spans = []struct {
+// durationUnits lists the units of time, longest first.
+var durationUnits = []struct {
 	name string
 	ms   int64
 }{
@@ -29,7 +29,7 @@ func ReadableMs(ms int64) string {
 
 	var parts []string
 	rest := ms
-	for _, span := range spans {
+	for _, span := range durationUnits {
 		// Dividing before taking the absolute value avoids an overflow for math.MinInt64.
 		if whole := rest / span.ms; whole != 0 {
 			parts = append(parts, strconv.FormatUint(magnitude(whole), 10)+" "+span.name)
@@ -51,14 +51,14 @@ func magnitude(n int64) uint64 {
 	return uint64(n)
 }
 
-// spanNames maps the unit names that [ParseMs] accepts to milliseconds.
-var spanNames = map[string]int64{
-	"d": spans[0].ms, "day": spans[0].ms, "days": spans[0].ms,
-	"h": spans[1].ms, "hour": spans[1].ms, "hours": spans[1].ms,
-	"m": spans[2].ms, "min": spans[2].ms, "minute": spans[2].ms, "minutes": spans[2].ms,
-	"s": spans[3].ms, "second": spans[3].ms, "seconds": spans[3].ms,
-	"ms": spans[4].ms,
-	"w":  7 * spans[0].ms, "week": 7 * spans[0].ms, "weeks": 7 * spans[0].ms,
+// durationUnitsByName maps the unit names that [ParseMs] accepts to milliseconds.
+var durationUnitsByName = map[string]int64{
+	"d": durationUnits[0].ms, "day": durationUnits[0].ms, "days": durationUnits[0].ms,
+	"h": durationUnits[1].ms, "hour": durationUnits[1].ms, "hours": durationUnits[1].ms,
+	"m": durationUnits[2].ms, "min": durationUnits[2].ms, "minute": durationUnits[2].ms, "minutes": durationUnits[2].ms,
+	"s": durationUnits[3].ms, "second": durationUnits[3].ms, "seconds": durationUnits[3].ms,
+	"ms": durationUnits[4].ms,
+	"w":  7 * durationUnits[0].ms, "week": 7 * durationUnits[0].ms, "weeks": 7 * durationUnits[0].ms,
 }
 
 // ParseMs parses plain milliseconds ("604800000") or a sequence of whole numbers with units ("7d", "1 d 12 h",
@@ -66,7 +66,7 @@ var spanNames = map[string]int64{
 func ParseMs(text string) (int64, error) {
 	rest := strings.TrimSpace(text)
 	if rest == "" {
-		return 0, notASpan(text)
+		return 0, invalidDurationError(text)
 	}
 	if n, err := strconv.ParseInt(rest, 10, 64); err == nil && n >= 0 {
 		return n, nil
@@ -76,19 +76,19 @@ func ParseMs(text string) (int64, error) {
 	for rest != "" {
 		digits := strings.IndexFunc(rest, func(r rune) bool { return r < '0' || r > '9' })
 		if digits < 1 {
-			return 0, notASpan(text)
+			return 0, invalidDurationError(text)
 		}
 
 		n, err := strconv.ParseInt(rest[:digits], 10, 64)
 		if err != nil {
-			return 0, notASpan(text)
+			return 0, invalidDurationError(text)
 		}
 
 		rest = strings.TrimLeft(rest[digits:], " ")
 		letters := strings.IndexFunc(rest+" ", func(r rune) bool { return r < 'a' || r > 'z' })
-		ms, known := spanNames[rest[:letters]]
+		ms, known := durationUnitsByName[rest[:letters]]
 		if !known || n > (1<<63-1-sum)/ms {
-			return 0, notASpan(text)
+			return 0, invalidDurationError(text)
 		}
 
 		sum += n * ms
@@ -98,7 +98,7 @@ func ParseMs(text string) (int64, error) {
 	return sum, nil
 }
 
-func notASpan(text string) error {
+func invalidDurationError(text string) error {
 	return fmt.Errorf("%q is not a valid duration: use plain milliseconds, or whole numbers with the units w, d, h, "+
 		"min, s or ms, such as 7d or 1d 12h", text)
 }

@@ -108,15 +108,15 @@ func copyQuickstart(root, dir, bootstrap string) error {
 }
 
 var (
-	refusedTopic = regexp.MustCompile(`with kafkastorage_topic\.this\["([^"]+)"\]`)
-	offeredSize  = regexp.MustCompile(`"retention\.bytes" = "?(\d+)`)
-	writtenSize  = regexp.MustCompile(`"retention\.bytes" = .*`)
+	rejectedTopic  = regexp.MustCompile(`with kafkastorage_topic\.this\["([^"]+)"\]`)
+	suggestedSize  = regexp.MustCompile(`"retention\.bytes" = "?(\d+)`)
+	configuredSize = regexp.MustCompile(`"retention\.bytes" = .*`)
 )
 
 // correct sets the rejected topic's retention.bytes to the value that the error suggests.
-func correct(file, refusal string, out io.Writer) error {
-	topic, offered := refusedTopic.FindStringSubmatch(refusal), offeredSize.FindStringSubmatch(refusal)
-	if topic == nil || offered == nil {
+func correct(file, diagnostic string, out io.Writer) error {
+	topic, suggested := rejectedTopic.FindStringSubmatch(diagnostic), suggestedSize.FindStringSubmatch(diagnostic)
+	if topic == nil || suggested == nil {
 		return errors.New("the error does not name a topic and a size that fits")
 	}
 
@@ -126,13 +126,13 @@ func correct(file, refusal string, out io.Writer) error {
 	}
 
 	start := strings.Index(string(content), strconv.Quote(topic[1])+" = {")
-	at := writtenSize.FindIndex(content[max(0, start):])
+	at := configuredSize.FindIndex(content[max(0, start):])
 	if start < 0 || at == nil {
 		return fmt.Errorf("%s sets no size for %s", file, topic[1])
 	}
 
 	before, old, after := content[:start+at[0]], content[start+at[0]:start+at[1]], content[start+at[1]:]
-	corrected := fmt.Sprintf(`"retention.bytes" = %s`, offered[1])
+	corrected := fmt.Sprintf(`"retention.bytes" = %s`, suggested[1])
 	fmt.Fprintf(out, "  main.tf, %s\n  - %s\n  + %s\n\n", topic[1], old, corrected)
 	return os.WriteFile(file, fmt.Appendf(nil, "%s%s%s", before, corrected, after), 0o600)
 }
