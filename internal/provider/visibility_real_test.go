@@ -25,7 +25,8 @@ func TestRealVisibility_HiddenTopicsBlockOnlyGrowth(t *testing.T) {
 	c.create(kafkatest.RealTopic{
 		Name: "others", Partitions: 9, Settings: map[string]string{"retention.bytes": "1073741824"},
 	})
-	c.SetGrants(t, kafkatest.UserWriter, teamGrants...)
+	c.SetGrants(t, kafkatest.UserWriter, teamGrants[0],
+		kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}})
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 
 	one := topic("app-one", 1, "")
