@@ -12,12 +12,12 @@ import (
 // It is not safe for concurrent use. The sets that it returns belong to the caller.
 type Index struct {
 	byIdentity map[Identity]Set
-	byPattern  map[Pattern]Set
+	byPattern  map[Pattern][]ACL // most patterns have few ACLs, for which a map would be several times larger
 }
 
 // NewIndex indexes a set of ACLs.
 func NewIndex(acls Set) *Index {
-	index := &Index{byIdentity: map[Identity]Set{}, byPattern: map[Pattern]Set{}}
+	index := &Index{byIdentity: map[Identity]Set{}, byPattern: map[Pattern][]ACL{}}
 	index.Add(acls)
 	return index
 }
@@ -25,23 +25,25 @@ func NewIndex(acls Set) *Index {
 // Add inserts ACLs.
 func (x *Index) Add(acls Set) {
 	for acl := range acls {
-		insert(x.byIdentity, acl.Identity, acl)
-		insert(x.byPattern, acl.Pattern, acl)
-	}
-}
+		if x.Contains(acl) {
+			continue
+		}
+		if x.byIdentity[acl.Identity] == nil {
+			x.byIdentity[acl.Identity] = Set{}
+		}
 
-func insert[K comparable](sets map[K]Set, key K, acl ACL) {
-	if sets[key] == nil {
-		sets[key] = Set{}
+		x.byIdentity[acl.Identity][acl] = true
+		x.byPattern[acl.Pattern] = append(x.byPattern[acl.Pattern], acl)
 	}
-	sets[key][acl] = true
 }
 
 // Remove deletes ACLs.
 func (x *Index) Remove(acls Set) {
 	for acl := range acls {
 		delete(x.byIdentity[acl.Identity], acl)
-		delete(x.byPattern[acl.Pattern], acl)
+		if i := slices.Index(x.byPattern[acl.Pattern], acl); i >= 0 {
+			x.byPattern[acl.Pattern] = slices.Delete(x.byPattern[acl.Pattern], i, i+1)
+		}
 	}
 }
 
@@ -55,12 +57,25 @@ func (x *Index) OfIdentity(identity Identity) Set { return maps.Clone(x.byIdenti
 func (x *Index) Matching(pattern Pattern) Set {
 	matching := Set{}
 	for _, covering := range pattern.covering() {
-		maps.Copy(matching, x.byPattern[covering])
+		for _, acl := range x.byPattern[covering] {
+			matching[acl] = true
+		}
 	}
 	return matching
 }
 
-// protects reports whether [Index.Matching] would return any ACL.
-func (x *Index) protects(pattern Pattern) bool {
-	return slices.ContainsFunc(pattern.covering(), func(p Pattern) bool { return len(x.byPattern[p]) > 0 })
+// coverage is the number of ACLs on each pattern.
+type coverage map[Pattern]int
+
+func newCoverage(acls Set) coverage {
+	counts := coverage{}
+	for acl := range acls {
+		counts[acl.Pattern]++
+	}
+	return counts
+}
+
+// protects reports whether any ACL applies to all resources of the pattern.
+func (c coverage) protects(pattern Pattern) bool {
+	return slices.ContainsFunc(pattern.covering(), func(covering Pattern) bool { return c[covering] > 0 })
 }

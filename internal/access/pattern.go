@@ -60,7 +60,8 @@ func (p Pattern) covering() []Pattern {
 		return []Pattern{p}
 	}
 
-	patterns := []Pattern{{Type: p.Type, Name: Wildcard}}
+	patterns := make([]Pattern, 0, len(p.Name)+2)
+	patterns = append(patterns, Pattern{Type: p.Type, Name: Wildcard})
 	for end := range len(p.Name) {
 		patterns = append(patterns, Pattern{Type: p.Type, Name: p.Name[:end+1], Prefixed: true})
 	}

@@ -26,11 +26,11 @@ type Review struct {
 	Caller  Caller
 	Default Default
 
-	mu        sync.Mutex
-	initial   *Index
-	remaining *Index // without the ACLs that the plan has removed so far
-	// The same two for only the ACLs that apply to the caller, so that a topic with many ACLs costs no more to check.
-	callerInitial, callerRemaining *Index
+	mu                             sync.Mutex
+	acls, onCluster                Set      // before the plan
+	removed                        Set      // by the changes checked so far
+	initial, remaining             coverage // with and without the removed ACLs
+	callerInitial, callerRemaining *Index   // the same for the ACLs that apply to the caller
 	readACLs                       map[reader]int
 }
 
@@ -45,7 +45,8 @@ func NewReview(acls Set, caller Caller, fallback Default) *Review {
 	own := acls.Filter(caller.isSubjectOf)
 	review := &Review{
 		Caller: caller, Default: fallback,
-		initial: NewIndex(acls), remaining: NewIndex(acls),
+		acls: acls, onCluster: acls.OfType(Cluster), removed: Set{},
+		initial: newCoverage(acls), remaining: newCoverage(acls),
 		callerInitial: NewIndex(own), callerRemaining: NewIndex(own),
 		readACLs: map[reader]int{},
 	}
@@ -58,8 +59,11 @@ func (r *Review) Check(change Change, names Names) []problem.Problem {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
-	change.Removed = change.Removed.Filter(r.remaining.Contains)
-	r.remaining.Remove(change.Removed)
+	change.Removed = change.Removed.Filter(func(acl ACL) bool { return r.acls[acl] && !r.removed[acl] })
+	for acl := range change.Removed {
+		r.removed[acl] = true
+		r.remaining[acl.Pattern]--
+	}
 	r.callerRemaining.Remove(change.Removed)
 	r.countReadACLs(change.Removed, -1)
 	r.countReadACLs(change.Added, 1)
@@ -73,9 +77,9 @@ func (r *Review) Check(change Change, names Names) []problem.Problem {
 }
 
 func (r *Review) checkCallerOnCluster(change Change) []problem.Problem {
-	cluster, added := Pattern{Type: Cluster}, change.Added.OfType(Cluster)
+	added := change.Added.OfType(Cluster)
 	relevant := added.Union(change.Removed.OfType(Cluster))
-	if r.initial.protects(cluster) { // an additional allow ACL then revokes nothing
+	if len(r.onCluster) > 0 { // an additional allow ACL then revokes nothing
 		relevant = relevant.Filter(func(acl ACL) bool { return acl.Deny || !added[acl] })
 	}
 	if len(relevant) == 0 {
@@ -84,8 +88,8 @@ func (r *Review) checkCallerOnCluster(change Change) []problem.Problem {
 
 	// Resources that have not been planned yet may remove all the remaining ACLs.
 	mayEndEmpty := len(added) == 0
-	after := r.remaining.Matching(cluster).Union(added)
-	return r.Caller.checkLockOut(transition{r.initial.Matching(cluster), after, r.Default}, mayEndEmpty)
+	after := r.onCluster.Difference(r.removed).Union(added)
+	return r.Caller.checkLockOut(transition{r.onCluster, after, r.Default}, mayEndEmpty)
 }
 
 // checkCallerOnTopics warns if the provider could no longer refresh a topic.
@@ -160,7 +164,7 @@ const (
 
 func (r *Review) checkFirstOnCluster(change Change) []problem.Problem {
 	added := change.Added.OfType(Cluster)
-	if len(added) == 0 || r.initial.protects(Pattern{Type: Cluster}) || added[allowAll(Pattern{Type: Cluster})] {
+	if len(added) == 0 || len(r.onCluster) > 0 || added[allowAll(Pattern{Type: Cluster})] {
 		return nil
 	}
 	return []problem.Problem{problem.Warnf(string(Cluster), "First cluster ACL can stop replication",
@@ -193,7 +197,7 @@ func (r *Review) checkFirst(change Change, names Names) []problem.Problem {
 // checkLast warns about resources that lose their last ACL. It includes names that do not seem to exist, because that
 // very ACL may hide them from the caller.
 func (r *Review) checkLast(change Change, names Names) []problem.Problem {
-	added := NewIndex(change.Added)
+	added := newCoverage(change.Added)
 	staysProtected := func(pattern Pattern) bool { return r.remaining.protects(pattern) || added.protects(pattern) }
 
 	var opened []Pattern
