@@ -56,10 +56,10 @@ messages:
 test:
 	@.ci/terraform any .ci/test
 
-# The race detector, where calls share state. By GOFLAGS it is also in the provider that the tests build for Terraform.
+# GOFLAGS also puts the race detector into the provider that the tests build for Terraform.
 test-race: export GOFLAGS := $(shell go env GOFLAGS) -race
 test-race: export GORACE := halt_on_error=1 atexit_sleep_ms=0
-test-race: tests := Server|Requests|TopicList|StorageLimit_(Rejects|Counts)|Access_(Grants|Moves|Reports)|Validation|Docs_AccessModule
+test-race: tests := Server|Requests|TopicList|StorageLimit_(Rejects|Counts)|Access_(Grants|Moves|Reports)|Validation|Accounts_Lifecycle
 test-race:
 	@.ci/test -tags= ./internal/kafka
 	@.ci/terraform any .ci/test -tags= -run '^Test($(tests))' ./internal/provider
@@ -76,7 +76,7 @@ test-oldest test-newest test-tofu test-tofu-1.11: test-%:
 
 # Any Kafka version that supports ZooKeeper works here. `make test` runs the same tests on 2.8.
 test-kafka-%:
-	@TEST_ZOOKEEPER_KAFKA=$* .ci/terraform any .ci/test -run '^TestRealZooKeeper' ./internal/provider ./internal/kafka
+	@TEST_ZOOKEEPER_KAFKA=$* .ci/terraform any .ci/test -run '^TestRealZooKeeper' ./internal/provider
 
 demo:
 	@.ci/terraform any go run ./internal/cmd/demo
