@@ -66,7 +66,7 @@ func TestImports_ViolationsAreDetected(t *testing.T) {
 
 	for _, tt := range []struct {
 		from, imported string
-		test, refused  bool
+		test, rejected bool
 	}{
 		{"/internal/units", "strconv", false, false},
 		{"/internal/units", "time", false, true},
@@ -82,7 +82,7 @@ func TestImports_ViolationsAreDetected(t *testing.T) {
 		{"", module + "/internal/provider", false, false},
 		{"/internal/newcomer", "strconv", false, true},
 	} {
-		if got := importViolation(module+tt.from, tt.imported, tt.test); (got != "") != tt.refused {
+		if got := importViolation(module+tt.from, tt.imported, tt.test); (got != "") != tt.rejected {
 			t.Errorf("%q imports %s (test: %v): %q", tt.from, tt.imported, tt.test, got)
 		}
 	}

@@ -25,8 +25,8 @@ func TestReadTimeline_RejectsInvalidInputs(t *testing.T) {
 	t.Parallel()
 	text, integer := types.StringValue, types.Int64Value
 	for _, tt := range []struct {
-		input, says string
-		inputs      inputs
+		input, wantText string
+		inputs          inputs
 	}{
 		{"throughput_bytes_per_second", "at least 1", inputs{"throughput_bytes_per_second": integer(0)}},
 		{"partitions", "at least 1", inputs{"partitions": integer(0)}},
@@ -44,9 +44,9 @@ func TestReadTimeline_RejectsInvalidInputs(t *testing.T) {
 		all := inputs{"throughput_bytes_per_second": integer(1000)}
 		maps.Copy(all, tt.inputs)
 		_, err := ReadTimeline(all, TimelineDefaults{Platform: "kafka"})
-		var refused *TimelineError
-		if !errors.As(err, &refused) || refused.Input != tt.input || !strings.Contains(err.Error(), tt.says) {
-			t.Errorf("%v: got %v, want %s refused with %q", tt.inputs, err, tt.input, tt.says)
+		var rejected *TimelineError
+		if !errors.As(err, &rejected) || rejected.Input != tt.input || !strings.Contains(err.Error(), tt.wantText) {
+			t.Errorf("%v: got %v, want %s refused with %q", tt.inputs, err, tt.input, tt.wantText)
 		}
 	}
 }

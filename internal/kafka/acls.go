@@ -160,7 +160,7 @@ func (a *ACLs) write(ctx context.Context, acls access.Set, send func(context.Con
 
 // await polls until a broker shows all of the ACLs or none of them. Brokers lag behind the controller.
 func (a *ACLs) await(ctx context.Context, acls access.Set, present bool) error {
-	ctx, cancel := a.client.within(ctx, a.client.config.RequestTimeout)
+	ctx, cancel := a.client.withTimeout(ctx, a.client.config.RequestTimeout)
 	defer cancel()
 
 	return a.client.retry(ctx, func() error {
@@ -171,14 +171,14 @@ func (a *ACLs) await(ctx context.Context, acls access.Set, present bool) error {
 				return nil // the change has taken effect, and has revoked the caller's own permission
 			}
 			if err != nil {
-				return unlessRefused(err)
+				return retriableUnlessPermanent(err)
 			}
 			shown = shown.Union(found)
 		}
 
 		for acl := range acls {
 			if shown[acl] != present {
-				return passing(fmt.Errorf("%w of %v", ErrACLsNotVisible, acl))
+				return retriable(fmt.Errorf("%w of %v", ErrACLsNotVisible, acl))
 			}
 		}
 		return nil

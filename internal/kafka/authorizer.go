@@ -29,7 +29,7 @@ func NewAuthorizer(client *Client) *Authorizer { return &Authorizer{client: clie
 // the broker does not report them.
 func (a *Authorizer) ClusterOperations(ctx context.Context) ([]string, error) {
 	return a.operations.get(func() ([]string, error) {
-		authorized, reported, err := a.client.rightsOnCluster(ctx)
+		authorized, reported, err := a.client.clusterOperations(ctx)
 		if err != nil || !reported {
 			return nil, err
 		}
@@ -58,7 +58,7 @@ func (a *Authorizer) Default(ctx context.Context) (access.Default, error) {
 		ResourceName: strconv.FormatInt(brokers[0].ID, 10),
 		ConfigNames:  []string{setting},
 	}}
-	response, _, err := answerTo[*kmsg.DescribeConfigsResponse](ctx, a.client, request)
+	response, _, err := sendRequest[*kmsg.DescribeConfigsResponse](ctx, a.client, request)
 	if err != nil || len(response.Resources) != 1 || response.Resources[0].ErrorCode != 0 {
 		return access.DefaultUnknown, err
 	}
@@ -74,7 +74,7 @@ func (a *Authorizer) Default(ctx context.Context) (access.Default, error) {
 // ResourceNames returns the sorted names of the topics, groups or transactional IDs that the caller can see. The
 // result only refines warnings, so a failure yields a partial list instead of an error.
 func (a *Authorizer) ResourceNames(ctx context.Context, kind access.Type) []string {
-	ctx, cancel := a.client.within(ctx, a.client.config.RequestTimeout)
+	ctx, cancel := a.client.withTimeout(ctx, a.client.config.RequestTimeout)
 	defer cancel()
 	admin := kadm.NewClient(a.client.kgo)
 

@@ -87,7 +87,7 @@ func (c *Client) brokerSettings(
 	for i, broker := range snapshot.Brokers {
 		within, cancel := ctx, context.CancelFunc(func() {})
 		if i+1 < len(snapshot.Brokers) {
-			within, cancel = c.within(ctx, c.config.RequestTimeout/3)
+			within, cancel = c.withTimeout(ctx, c.config.RequestTimeout/3)
 		}
 
 		values, err = c.describeBroker(within, broker, names)
@@ -108,7 +108,7 @@ func (c *Client) describeBroker(ctx context.Context, of Broker, names []string) 
 	resource.ResourceName = strconv.FormatInt(of.ID, 10)
 	resource.ConfigNames = slices.Clone(names)
 	request.Resources = append(request.Resources, resource)
-	response, broker, err := answerTo[*kmsg.DescribeConfigsResponse](ctx, c, request)
+	response, broker, err := sendRequest[*kmsg.DescribeConfigsResponse](ctx, c, request)
 	if err != nil {
 		return nil, err
 	}
@@ -135,7 +135,7 @@ func (c *Client) describeBroker(ctx context.Context, of Broker, names []string) 
 // version is the one that the declared topic settings imply.
 func (c *Client) readVersion(ctx context.Context, declared map[string]topicconfig.Type) (Capabilities, error) {
 	floor := versionFromSettings(declared)
-	response, _, err := answerTo[*kmsg.ApiVersionsResponse](ctx, c, kmsg.NewPtrApiVersionsRequest())
+	response, _, err := sendRequest[*kmsg.ApiVersionsResponse](ctx, c, kmsg.NewPtrApiVersionsRequest())
 	if err != nil || response.ErrorCode != 0 {
 		return Capabilities{Version: floor}, err
 	}

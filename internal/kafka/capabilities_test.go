@@ -52,10 +52,10 @@ func TestCapabilities_AreReadOnce(t *testing.T) {
 
 // Planning must not require permission to read broker settings.
 func TestCapabilities_UnreportedValuesAreUnknown(t *testing.T) {
-	noCluster := kafkatest.RightsOn("*", "DESCRIBE", "DESCRIBE_CONFIGS")
+	noCluster := kafkatest.PermissionsOn("*", "DESCRIBE", "DESCRIBE_CONFIGS")
 	for want, options := range map[topicconfig.Support]kafkatest.FakeOptions{
 		topicconfig.SupportOff:     {Shown: map[string]string{"remote.log.storage.system.enable": "false"}},
-		topicconfig.SupportUnknown: {Shown: tieredBroker, Rights: noCluster},
+		topicconfig.SupportUnknown: {Shown: tieredBroker, Permissions: noCluster},
 	} {
 		client := connect(t, kafkatest.StartFake(t, options), 10*time.Second)
 		got, err := client.Capabilities(deadline(t, 20*time.Second))

@@ -33,12 +33,13 @@ func TestVersionFromLevel_MapsLevelsToReleases(t *testing.T) {
 func TestVersionFromAPIs_IdentifiesZooKeeperBrokers(t *testing.T) {
 	for _, want := range []string{"2.4", "2.7", "3.3", "3.4", "3.6", "3.8", "3.9"} {
 		versions := kversion.FromString("v" + want)
-		answer := kmsg.NewPtrApiVersionsResponse()
+		response := kmsg.NewPtrApiVersionsResponse()
 		versions.EachMaxKeyVersion(func(key, version int16) {
-			answer.ApiKeys = append(answer.ApiKeys, kmsg.ApiVersionsResponseApiKey{ApiKey: key, MaxVersion: version})
+			response.ApiKeys = append(response.ApiKeys,
+				kmsg.ApiVersionsResponseApiKey{ApiKey: key, MaxVersion: version})
 		})
 
-		version, zooKeeper := versionFromAPIs(answer, topicconfig.Version{})
+		version, zooKeeper := versionFromAPIs(response, topicconfig.Version{})
 		if version.String() != want || zooKeeper != (want == "3.9") {
 			t.Errorf("got %s, %t; want %s", version, zooKeeper, want)
 		}

@@ -28,7 +28,7 @@ type history struct {
 
 // Exists reports whether a topic is in the snapshot, readable or not, and has not been deleted by this process.
 func (c *Client) Exists(name string) bool {
-	snapshot := c.seen()
+	snapshot := c.cachedSnapshot()
 	if _, deleted := c.deleted.Load(name); snapshot == nil || deleted {
 		return false
 	}
@@ -49,7 +49,7 @@ func (c *Client) write(ctx context.Context, factor int64, send func(context.Cont
 			return ctx.Err()
 		}
 		if !c.throttles.wait(ctx) {
-			return passing(kerr.ThrottlingQuotaExceeded)
+			return retriable(kerr.ThrottlingQuotaExceeded)
 		}
 
 		err := send(context.WithoutCancel(ctx))
@@ -59,11 +59,11 @@ func (c *Client) write(ctx context.Context, factor int64, send func(context.Cont
 			return err
 		case IsThrottled(err):
 			deadline = time.Now().Add(c.config.RequestTimeout)
-			return passing(err)
+			return retriable(err)
 		case time.Now().After(deadline):
 			return err
 		case isRetriable(err) && !IsUnknownTopic(err), c.brokersRestarting(factor, err): // the controller never lags
-			return passing(err)
+			return retriable(err)
 		}
 		return err
 	})
@@ -71,7 +71,7 @@ func (c *Client) write(ctx context.Context, factor int64, send func(context.Cont
 
 // factorOrDefault returns the replication factor, or the cluster's default if it is below 1.
 func (c *Client) factorOrDefault(factor int64) int64 {
-	if snapshot := c.seen(); factor < 1 && snapshot != nil {
+	if snapshot := c.cachedSnapshot(); factor < 1 && snapshot != nil {
 		return snapshot.Defaults.ReplicationFactor
 	}
 	return factor
@@ -80,7 +80,7 @@ func (c *Client) factorOrDefault(factor int64) int64 {
 // hadBrokers reports whether the snapshot has enough brokers for a replication factor. This distinguishes a broker that
 // is briefly down for a restart from a cluster that is too small.
 func (c *Client) hadBrokers(factor int64) bool {
-	snapshot := c.seen()
+	snapshot := c.cachedSnapshot()
 	return snapshot != nil && int64(len(snapshot.Brokers)) >= c.factorOrDefault(factor)
 }
 
@@ -89,13 +89,14 @@ func (c *Client) brokersRestarting(factor int64, err error) bool {
 	return errors.Is(err, kerr.InvalidReplicationFactor) && c.hadBrokers(factor)
 }
 
-// probe sends a validate-only request. After the first write of this process it sends nothing, because the write itself
+// validate sends a validate-only request. After the first write of this process it sends nothing, because the write
+// itself
 // reports any error. A restarting broker is not a failure, since the write would wait for it; metadata lags behind the
 // controller, so the broker list is polled briefly.
 //
 // In KRaft, a validate-only request uses as much controller mutation quota (KIP-599) as the write
 // (ReplicationControlManager.createTopic, Apache Kafka 4.4), so the first throttled one stops all validation.
-func (c *Client) probe(ctx context.Context, factor int64, ask func(context.Context) error) error {
+func (c *Client) validate(ctx context.Context, factor int64, ask func(context.Context) error) error {
 	if c.wrote.Load() {
 		return nil
 	}
@@ -103,7 +104,7 @@ func (c *Client) probe(ctx context.Context, factor int64, ask func(context.Conte
 		return kerr.ThrottlingQuotaExceeded
 	}
 
-	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
 	defer cancel()
 	defer context.AfterFunc(c.validation, cancel)()
 
@@ -124,7 +125,7 @@ func (c *Client) probe(ctx context.Context, factor int64, ask func(context.Conte
 		case time.Now().After(deadline):
 			return rejected
 		}
-		return passing(rejected)
+		return retriable(rejected)
 	})
 
 	if isCancelled(err) && c.validation.Err() != nil {
@@ -134,38 +135,39 @@ func (c *Client) probe(ctx context.Context, factor int64, ask func(context.Conte
 	return err
 }
 
-// ProbeCreate validates [Client.Create] without changing anything. It also fails if the new topic would be unreadable.
-func (c *Client) ProbeCreate(ctx context.Context, topic NewTopic) error {
-	return c.probe(ctx, topic.ReplicationFactor, func(ctx context.Context) error {
+// ValidateCreate validates [Client.Create] without changing anything. It also fails if the new topic would be
+// unreadable.
+func (c *Client) ValidateCreate(ctx context.Context, topic NewTopic) error {
+	return c.validate(ctx, topic.ReplicationFactor, func(ctx context.Context) error {
 		if _, err := c.sendCreate(ctx, topic, true); err != nil {
 			return err
 		}
 
-		if all, err := c.SeesAll(ctx, ""); all || err != nil {
+		if all, err := c.MayDescribeAll(ctx, ""); all || err != nil {
 			return err
 		}
 		return c.mayDescribe(ctx, topic.Name)
 	})
 }
 
-// ProbeReplicas checks the permission for [Client.SetReplicationFactor] by sending an empty reassignment.
-func (c *Client) ProbeReplicas(ctx context.Context, name string) error {
-	return c.probe(ctx, 1, func(ctx context.Context) error { return c.sendMoves(ctx, name, nil) })
+// ValidateReplicas checks the permission for [Client.SetReplicationFactor] by sending an empty reassignment.
+func (c *Client) ValidateReplicas(ctx context.Context, name string) error {
+	return c.validate(ctx, 1, func(ctx context.Context) error { return c.sendReassignments(ctx, name, nil) })
 }
 
-// ProbePartitions validates [Client.SetPartitions] without changing anything.
-func (c *Client) ProbePartitions(ctx context.Context, name string, total int64) error {
-	return c.probe(ctx, c.factorOf(name), func(ctx context.Context) error {
-		if moving, _ := c.Moves(ctx); len(moving[name]) > 0 {
-			return &MovingError{Topic: name, Moves: moving[name]}
+// ValidatePartitions validates [Client.SetPartitions] without changing anything.
+func (c *Client) ValidatePartitions(ctx context.Context, name string, total int64) error {
+	return c.validate(ctx, c.factorOf(name), func(ctx context.Context) error {
+		if reassigning, _ := c.Reassignments(ctx); len(reassigning[name]) > 0 {
+			return &ReassigningError{Topic: name, Reassignments: reassigning[name]}
 		}
 		return c.sendPartitions(ctx, name, total, true)
 	})
 }
 
-// ProbeChange validates [Client.Change] without changing anything.
-func (c *Client) ProbeChange(ctx context.Context, name string, change topicconfig.Change) error {
-	return c.probe(ctx, 1, func(ctx context.Context) error { return c.sendChange(ctx, name, change, true) })
+// ValidateChange validates [Client.Change] without changing anything.
+func (c *Client) ValidateChange(ctx context.Context, name string, change topicconfig.Change) error {
+	return c.validate(ctx, 1, func(ctx context.Context) error { return c.sendChange(ctx, name, change, true) })
 }
 
 // Delete deletes a topic and waits until it leaves the metadata or ctx ends. A missing topic is not an error.
@@ -181,11 +183,11 @@ func (c *Client) Delete(ctx context.Context, name string) error {
 		_, err := c.lookup(ctx, name)
 		switch {
 		case err == nil:
-			return passing(errors.New("metadata still shows the topic"))
+			return retriable(errors.New("metadata still shows the topic"))
 		case IsUnknownTopic(err):
 			return nil
 		}
-		return unlessRefused(err)
+		return retriableUnlessPermanent(err)
 	})
 }
 
@@ -193,9 +195,9 @@ func (c *Client) Delete(ctx context.Context, name string) error {
 // during a reassignment of the topic: Kafka gives new partitions as many replicas as the first partition, which then
 // has both its old and its new replicas.
 func (c *Client) SetPartitions(ctx context.Context, name string, total int64) error {
-	moving, _ := c.listMoves(ctx) // the principal may lack permission to list them
-	if len(moving[name]) > 0 {
-		return &MovingError{Topic: name, Moves: moving[name]}
+	reassigning, _ := c.listReassignments(ctx) // the principal may lack permission to list them
+	if len(reassigning[name]) > 0 {
+		return &ReassigningError{Topic: name, Reassignments: reassigning[name]}
 	}
 
 	err := c.write(ctx, c.factorOf(name), func(ctx context.Context) error {
@@ -205,7 +207,7 @@ func (c *Client) SetPartitions(ctx context.Context, name string, total int64) er
 	if errors.Is(err, kerr.InvalidPartitions) {
 		// Kafka also returns this error if the topic already has that many partitions, as it does when the request is
 		// retried after a lost response.
-		bounded, cancel := c.within(ctx, c.config.RequestTimeout)
+		bounded, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
 		defer cancel()
 		if topic, late := c.awaitPartitions(bounded, name, total); late == nil && topic.Partitions == total {
 			return nil
@@ -224,7 +226,7 @@ func (c *Client) awaitPartitions(ctx context.Context, name string, partitions in
 	c.grown.Store(name, partitions)
 	err = c.retry(ctx, func() error {
 		topic, err = c.lookupComplete(ctx, name)
-		return unlessRefused(err)
+		return retriableUnlessPermanent(err)
 	})
 	return topic, err
 }
@@ -242,7 +244,7 @@ func (c *Client) lookupComplete(ctx context.Context, name string) (Topic, error)
 
 // factorOf returns a topic's replication factor in the snapshot, and at least 1.
 func (c *Client) factorOf(name string) int64 {
-	if snapshot := c.seen(); snapshot != nil {
+	if snapshot := c.cachedSnapshot(); snapshot != nil {
 		return max(1, snapshot.Topics[name].ReplicationFactor)
 	}
 	return 1
@@ -257,18 +259,18 @@ func (c *Client) Change(ctx context.Context, name string, change topicconfig.Cha
 		return err
 	}
 
-	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
 	defer cancel()
 
 	var lost *NotStoredError
 	err = c.retry(ctx, func() error {
 		entries, err := c.describeTopic(ctx, name)
 		if err != nil {
-			return unlessRefused(err)
+			return retriableUnlessPermanent(err)
 		}
 
 		if lost = verifyStored(name, change, entries); lost != nil {
-			return passing(lost)
+			return retriable(lost)
 		}
 		return nil
 	})

@@ -51,29 +51,30 @@ func together(n int, call func(name string)) {
 }
 
 // Validate-only requests return the same errors as the writes.
-func TestProbes_ChangeNothingAndStopAfterFirstWrite(t *testing.T) {
+func TestValidate_ChangeNothingAndStopAfterFirstWrite(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "there", 2, map[string]string{"retention.ms": "1"})
 	client := opened(t, fake, 10*time.Second)
 	ctx := deadline(t, 30*time.Second)
 	change := set("retention.ms", "2")
-	if err := client.ProbeCreate(ctx, asked("new")); err != nil || fake.Has("new") {
+	if err := client.ValidateCreate(ctx, asked("new")); err != nil || fake.Has("new") {
 		t.Errorf("create: %v", err)
 	}
 
-	if err := client.ProbeCreate(ctx, asked("there")); !kafka.IsTopicExists(err) {
+	if err := client.ValidateCreate(ctx, asked("there")); !kafka.IsTopicExists(err) {
 		t.Errorf("create of what exists: %v", err)
 	}
 
-	if err := client.ProbeChange(ctx, "there", change); err != nil || fake.Overrides("there")["retention.ms"] != "1" {
+	if err := client.ValidateChange(ctx, "there", change); err != nil ||
+		fake.Overrides("there")["retention.ms"] != "1" {
 		t.Errorf("change: %v", err)
 	}
 
-	if err := client.ProbePartitions(ctx, "there", 5); err != nil || fake.Partitions("there") != 2 {
+	if err := client.ValidatePartitions(ctx, "there", 5); err != nil || fake.Partitions("there") != 2 {
 		t.Errorf("partitions: %v", err)
 	}
 
-	if err := client.ProbeChange(ctx, "gone", change); !kafka.IsUnknownTopic(err) {
+	if err := client.ValidateChange(ctx, "gone", change); !kafka.IsUnknownTopic(err) {
 		t.Errorf("change of what does not exist: %v", err)
 	}
 
@@ -82,8 +83,8 @@ func TestProbes_ChangeNothingAndStopAfterFirstWrite(t *testing.T) {
 	}
 
 	fake.ForgetRequests()
-	err := errors.Join(client.ProbeCreate(ctx, asked("new")), client.ProbeChange(ctx, "there", change),
-		client.ProbePartitions(ctx, "there", 5))
+	err := errors.Join(client.ValidateCreate(ctx, asked("new")), client.ValidateChange(ctx, "there", change),
+		client.ValidatePartitions(ctx, "there", 5))
 	if err != nil || len(fake.Requests()) != 0 {
 		t.Errorf("after a write: %v, %v", err, fake.Requests())
 	}
@@ -212,8 +213,8 @@ func TestWrites_FailIfValueIsNotStored(t *testing.T) {
 	fake.CreateTopic(t, "t", 1, map[string]string{"retention.ms": "1"})
 	client := opened(t, fake, time.Second)
 	ctx := deadline(t, 30*time.Second)
-	fake.Lie("t")
-	fake.Lie("new")
+	fake.DiscardSettings("t")
+	fake.DiscardSettings("new")
 	for _, c := range []struct {
 		write func() error
 		want  string
@@ -284,37 +285,38 @@ func TestSetPartitions_SucceedsAfterLostResponse(t *testing.T) {
 		t.Error(err)
 	}
 
-	var answer *kafka.Error
+	var response *kafka.Error
 	err := client.SetPartitions(deadline(t, 20*time.Second), "t", 4)
-	if !errors.As(err, &answer) || answer.Code != "INVALID_PARTITIONS" {
+	if !errors.As(err, &response) || response.Code != "INVALID_PARTITIONS" {
 		t.Errorf("a refusal short of the goal: %v", err)
 	}
 }
 
 // Only credentials that can modify nothing are read-only. They never send CreateTopics, not even validate-only.
 func TestSnapshot_ReportsAuthorizedOperations(t *testing.T) {
-	reads := append(kafkatest.RightsOn("*", "Describe", "DescribeConfigs"), kafkatest.Right{Operation: "Describe"})
+	reads := append(kafkatest.PermissionsOn("*", "Describe", "DescribeConfigs"),
+		kafkatest.Permission{Operation: "Describe"})
 	for name, c := range map[string]struct {
-		rights   []kafkatest.Right
-		readOnly bool
-		alters   bool
+		authorized []kafkatest.Permission
+		readOnly   bool
+		alters     bool
 	}{
 		"no access control": {nil, false, true},
 		"reads":             {reads, true, false},
-		"creates":           {slices.Concat(reads, []kafkatest.Right{{Operation: "Create"}}), false, false},
-		"alters one topic":  {slices.Concat(reads, kafkatest.RightsOn("t", "Alter")), false, true},
+		"creates":           {slices.Concat(reads, []kafkatest.Permission{{Operation: "Create"}}), false, false},
+		"alters one topic":  {slices.Concat(reads, kafkatest.PermissionsOn("t", "Alter")), false, true},
 	} {
-		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Rights: c.rights})
+		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Permissions: c.authorized})
 		fake.CreateTopic(t, "t", 1, nil)
 		snapshot, err := connect(t, fake, 10*time.Second).Snapshot(deadline(t, 20*time.Second))
 		if err != nil {
 			t.Fatal(err)
 		}
 
-		rights := snapshot.Topics["t"].Rights
-		if snapshot.ReadOnly != c.readOnly || rights.Grants(kafka.OperationAlter) != c.alters ||
-			rights.Denies(kafka.OperationAlter) == c.alters {
-			t.Errorf("%s: read-only %t, rights %b", name, snapshot.ReadOnly, rights)
+		authorized := snapshot.Topics["t"].AuthorizedOperations
+		if snapshot.ReadOnly != c.readOnly || authorized.Grants(kafka.OperationAlter) != c.alters ||
+			authorized.Denies(kafka.OperationAlter) == c.alters {
+			t.Errorf("%s: read-only %t, rights %b", name, snapshot.ReadOnly, authorized)
 		}
 		if n := fake.Requests()["CreateTopics"]; c.readOnly != (n == 0) {
 			t.Errorf("%s: %d creations were asked about", name, n)
@@ -325,9 +327,9 @@ func TestSnapshot_ReportsAuthorizedOperations(t *testing.T) {
 // A read-only principal gets the defaults from a broker's settings, which only that broker can describe.
 func TestSnapshot_DefaultsSkipUnresponsiveBroker(t *testing.T) {
 	t.Parallel()
-	onCluster := kafkatest.Right{Operation: "DescribeConfigs"}
-	rights := append(kafkatest.RightsOn("*", "Describe", "DescribeConfigs"), onCluster)
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Rights: rights})
+	onCluster := kafkatest.Permission{Operation: "DescribeConfigs"}
+	authorized := append(kafkatest.PermissionsOn("*", "Describe", "DescribeConfigs"), onCluster)
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Permissions: authorized})
 	fake.CreateTopic(t, "t", 1, nil)
 	remove := fake.Disturb(t, kafkatest.Disturbance{
 		Request: "DescribeConfigs", Topic: "0", How: kafkatest.Delay, By: time.Minute,
@@ -388,14 +390,14 @@ func TestCreate_WaitsForRestartingBroker(t *testing.T) {
 
 // A broker that stops after the snapshot must not fail the plan, because the write would wait for it. If all brokers
 // are up, the rejection stands.
-func TestProbes_TolerateRestartingBroker(t *testing.T) {
+func TestValidate_TolerateRestartingBroker(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "there", 2, nil)
 	client := opened(t, fake, 10*time.Second)
 	ctx := deadline(t, 30*time.Second)
 	remove := fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "INVALID_REPLICATION_FACTOR"})
-	if err := client.ProbeCreate(ctx, asked("t")); err == nil || remove() < 2 {
+	if err := client.ValidateCreate(ctx, asked("t")); err == nil || remove() < 2 {
 		t.Errorf("with all brokers there: %v", err)
 	}
 
@@ -405,13 +407,13 @@ func TestProbes_TolerateRestartingBroker(t *testing.T) {
 	four.ReplicationFactor = 4
 	byDefault := asked("v")
 	byDefault.ReplicationFactor = -1
-	err := errors.Join(client.ProbeCreate(ctx, asked("t")), client.ProbeCreate(ctx, byDefault),
-		client.ProbePartitions(ctx, "there", 5))
+	err := errors.Join(client.ValidateCreate(ctx, asked("t")), client.ValidateCreate(ctx, byDefault),
+		client.ValidatePartitions(ctx, "there", 5))
 	if err != nil || remove() != 1 {
 		t.Errorf("with one of three away: %v", err)
 	}
 
-	if err := client.ProbeCreate(ctx, four); err == nil {
+	if err := client.ValidateCreate(ctx, four); err == nil {
 		t.Error("a factor that there never were brokers for was not refused")
 	}
 }

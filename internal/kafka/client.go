@@ -64,16 +64,16 @@ type Client struct {
 	validation     context.Context
 	stopValidation context.CancelFunc
 
-	snapshot     once[*Snapshot]
-	seesAll      once[bool]
-	seesPrefix   once[bool]
-	capabilities once[Capabilities]
-	moves        once[map[string][]Move]
-	elsewhere    once[map[string]string]
-	disks        once[measurement.Disks]
-	deletesAny   once[bool]
-	groups       once[consumerGroups]
-	offsets      once[map[string][]measurement.Offsets]
+	snapshot      once[*Snapshot]
+	describesAll  once[bool]
+	seesPrefix    once[bool]
+	capabilities  once[Capabilities]
+	reassignments once[map[string][]Reassignment]
+	elsewhere     once[map[string]string]
+	disks         once[measurement.Disks]
+	deletesAny    once[bool]
+	groups        once[consumerGroups]
+	offsets       once[map[string][]measurement.Offsets]
 }
 
 // New returns a client, or an error if the configuration is invalid. It does not connect.

@@ -151,14 +151,15 @@ func TestSnapshot_UnreadableIsNotEmpty(t *testing.T) {
 	}
 
 	reason := snapshot.Unreadable["denied"]
-	var answer *kafka.Error
-	if !errors.As(reason, &answer) || !kafka.IsAuthorization(reason) || answer.Code != "TOPIC_AUTHORIZATION_FAILED" ||
-		answer.Request != "DescribeConfigs" || answer.Message == "" {
+	var response *kafka.Error
+	if !errors.As(reason, &response) || !kafka.IsAuthorization(reason) ||
+		response.Code != "TOPIC_AUTHORIZATION_FAILED" ||
+		response.Request != "DescribeConfigs" || response.Message == "" {
 		t.Errorf("%v", reason)
 	}
 
-	if !strings.HasPrefix(answer.Broker, "broker ") {
-		t.Errorf("who answered: %q", answer.Broker)
+	if !strings.HasPrefix(response.Broker, "broker ") {
+		t.Errorf("who answered: %q", response.Broker)
 	}
 
 	if err := client.Lookup(deadline(t, 10*time.Second), "nobody"); !kafka.IsUnknownTopic(err) {

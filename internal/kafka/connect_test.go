@@ -59,9 +59,9 @@ func TestConnectError_NamesTheProblem(t *testing.T) {
 
 	expiry := time.Date(2026, time.December, 23, 0, 0, 0, 0, time.UTC)
 	client.tls = &tls.Config{Certificates: []tls.Certificate{{Leaf: &x509.Certificate{NotAfter: expiry}}}}
-	refused := client.connectError("b1:9092", alert("expired certificate"))
-	if !strings.Contains(refused.Fix, "expired on 23 December 2026") {
-		t.Errorf("%+v", refused)
+	rejected := client.connectError("b1:9092", alert("expired certificate"))
+	if !strings.Contains(rejected.Fix, "expired on 23 December 2026") {
+		t.Errorf("%+v", rejected)
 	}
 
 	// An advertised address cannot be corrected in the provider block.

@@ -43,7 +43,7 @@ func (c *Client) Create(ctx context.Context, spec NewTopic) (Topic, error) {
 		if c.lost.creation.Load() >= first { // the controller may have committed it just before a full outage
 			_ = c.retry(ctx, func() error {
 				_, away := c.liveBrokers(ctx)
-				return unlessRefused(away)
+				return retriableUnlessPermanent(away)
 			})
 		}
 		if found, ok := c.findCreated(ctx, spec, err); ok {
@@ -84,7 +84,7 @@ func (c *Client) createWhenNameIsFree(ctx context.Context, spec NewTopic) (creat
 	err = c.retry(ctx, func() error {
 		err := c.write(ctx, spec.ReplicationFactor, send)
 		if IsTopicExists(err) && c.isMissingFromAnyBroker(context.WithoutCancel(ctx), spec.Name) {
-			return passing(ErrDeletionPending)
+			return retriable(ErrDeletionPending)
 		}
 		return err
 	})
@@ -107,12 +107,12 @@ func (c *Client) isMissingFromAnyBroker(ctx context.Context, name string) bool {
 // have exactly the requested partitions, replicas and overrides; any other topic belongs to someone else. It uses its
 // own timeout because it also runs after ctx has ended.
 func (c *Client) findCreated(ctx context.Context, spec NewTopic, rejection error) (Topic, bool) {
-	snapshot := c.seen()
+	snapshot := c.cachedSnapshot()
 	if snapshot == nil {
 		return Topic{}, false
 	}
 
-	ctx, cancel := c.within(context.WithoutCancel(ctx), c.config.RequestTimeout)
+	ctx, cancel := c.withTimeout(context.WithoutCancel(ctx), c.config.RequestTimeout)
 	defer cancel()
 
 	var found Topic
@@ -121,7 +121,7 @@ func (c *Client) findCreated(ctx context.Context, spec NewTopic, rejection error
 		if IsUnknownTopic(err) && !IsTopicExists(rejection) {
 			return err // after TOPIC_ALREADY_EXISTS, in contrast, this broker merely lags
 		}
-		return unlessRefused(err)
+		return retriableUnlessPermanent(err)
 	})
 
 	if old := snapshot.Topics[spec.Name].ID; err != nil || old != "" && old == found.ID {

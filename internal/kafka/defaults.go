@@ -64,7 +64,7 @@ func (c *Client) defaults(ctx context.Context, snapshot *Snapshot) (Defaults, er
 func (c *Client) probeNames(snapshot *Snapshot) []string {
 	names := []string{c.config.TopicPrefix + probeName}
 	for _, name := range snapshot.TopicNames() {
-		if snapshot.Topics[name].Rights.Grants(OperationCreate) {
+		if snapshot.Topics[name].AuthorizedOperations.Grants(OperationCreate) {
 			return append(names, name+"-"+probeName)
 		}
 	}
@@ -138,12 +138,12 @@ var commonSettings = []string{
 func (s *Snapshot) declaredSettings() map[string]topicconfig.Type {
 	declared := map[string]topicconfig.Type{}
 	for key := range s.Defaults.entries {
-		declared[key] = topicconfig.Text
+		declared[key] = topicconfig.String
 	}
 
 	for _, topic := range s.Topics {
 		for key, entry := range topic.Entries {
-			if entry.Type != topicconfig.Text || declared[key] == topicconfig.Text {
+			if entry.Type != topicconfig.String || declared[key] == topicconfig.String {
 				declared[key] = entry.Type
 			}
 		}

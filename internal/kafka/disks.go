@@ -28,27 +28,27 @@ func (c *Client) Disks(ctx context.Context) (measurement.Disks, error) {
 
 func (c *Client) readDisks(ctx context.Context, snapshot *Snapshot) (measurement.Disks, error) {
 	const request = "DescribeLogDirs"
-	ctx, cancel := c.within(ctx, c.config.RequestTimeout/3)
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout/3)
 	defer cancel()
-	answers, err := kadm.NewClient(c.kgo).DescribeAllLogDirs(ctx, nil)
+	responses, err := kadm.NewClient(c.kgo).DescribeAllLogDirs(ctx, nil)
 	var failed *kadm.ShardErrors
 	if errors.As(err, &failed) {
 		if err = failed.Errs[0].Err; !failed.AllFailed {
 			err = nil // the other responses show which broker is missing
 		}
 	}
-	var answer *kerr.Error
+	var response *kerr.Error
 	switch {
-	case errors.As(err, &answer):
-		return measurement.Disks{}, newError(request, "", answer.Code, nil, "the cluster")
+	case errors.As(err, &response):
+		return measurement.Disks{}, newError(request, "", response.Code, nil, "the cluster")
 	case err != nil && isUnsupported(err):
 		return measurement.Disks{}, &UnsupportedError{Request: request}
 	case err != nil:
 		return measurement.Disks{}, &UnreachableError{Request: request, Servers: c.config.Servers, Cause: err}
-	case c.isDenied(ctx, answers, snapshot):
+	case c.isDenied(ctx, responses, snapshot):
 		return measurement.Disks{}, newError(request, "", kerr.ClusterAuthorizationFailed.Code, nil, "the cluster")
 	}
-	return disksFrom(answers, snapshot), nil
+	return disksFrom(responses, snapshot), nil
 }
 
 // isDenied recognizes how Kafka before 3.2 denies the request: no broker lists a directory, although it must have one

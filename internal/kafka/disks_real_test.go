@@ -80,7 +80,7 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 				replicasAgree(t, all, name)
 		})
 		states[name] = plan.State{
-			Partitions: of.partitions, ReplicationFactor: of.replicas, Own: of.settings,
+			Partitions: of.partitions, ReplicationFactor: of.replicas, Overrides: of.settings,
 			Settings: of.settings.Over(topicconfig.KafkaDefaults()),
 		}
 	}

@@ -172,8 +172,9 @@ func IsThrottled(err error) bool {
 	return errors.Is(err, kerr.ThrottlingQuotaExceeded)
 }
 
-// IsUnanswered reports whether a validate-only request was inconclusive: it is unsupported, or the error is retriable.
-func IsUnanswered(err error) bool {
+// IsInconclusive reports whether a validate-only request was inconclusive: it is unsupported, or the error is
+// retriable.
+func IsInconclusive(err error) bool {
 	return IsTooOld(err) || isRetriable(err)
 }
 

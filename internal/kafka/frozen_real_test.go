@@ -72,10 +72,10 @@ func activeController(t *testing.T, servers []string) int32 {
 	topic := kmsg.NewDescribeQuorumRequestTopic()
 	topic.Topic, topic.Partitions = "__cluster_metadata", []kmsg.DescribeQuorumRequestTopicPartition{{}}
 	request.Topics = append(request.Topics, topic)
-	answer, err := request.RequestWith(deadline(t, time.Minute), client)
-	if err != nil || len(answer.Topics) == 0 {
-		t.Fatal(err, answer)
+	response, err := request.RequestWith(deadline(t, time.Minute), client)
+	if err != nil || len(response.Topics) == 0 {
+		t.Fatal(err, response)
 	}
 
-	return answer.Topics[0].Partitions[0].LeaderID
+	return response.Topics[0].Partitions[0].LeaderID
 }

@@ -28,13 +28,13 @@ func (c *Client) Consumers(ctx context.Context, topic string) measurement.Consum
 
 func (c *Client) readGroups(ctx context.Context) consumerGroups {
 	admin := kadm.NewClient(c.kgo)
-	listing, cancel := c.within(ctx, c.config.RequestTimeout/3)
+	listing, cancel := c.withTimeout(ctx, c.config.RequestTimeout/3)
 	defer cancel()
 	listed, err := admin.ListGroups(listing)
 	groups := consumerGroups{byTopic: map[string][]measurement.Group{}, incomplete: err != nil}
 	maps.DeleteFunc(listed, func(_ string, g kadm.ListedGroup) bool { return g.GroupType == "share" }) // no commits
 
-	ctx, cancel = c.within(ctx, c.config.RequestTimeout/3) // an unresponsive broker uses up the first deadline
+	ctx, cancel = c.withTimeout(ctx, c.config.RequestTimeout/3) // an unresponsive broker uses up the first deadline
 	defer cancel()
 	fetched := admin.FetchManyOffsets(ctx, listed.Groups()...)
 

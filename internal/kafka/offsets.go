@@ -88,7 +88,7 @@ func (c *Client) listOffsets(ctx context.Context, ageMs int64, tiered bool, topi
 	}
 
 	admin := kadm.NewClient(c.kgo)
-	first, cancel := c.within(ctx, c.config.RequestTimeout/3)
+	first, cancel := c.withTimeout(ctx, c.config.RequestTimeout/3)
 	defer cancel()
 
 	var requests sync.WaitGroup
@@ -104,7 +104,7 @@ func (c *Client) listOffsets(ctx context.Context, ageMs int64, tiered bool, topi
 
 	// Start offsets come last, or records that Kafka deletes meanwhile would look old and lower the rate. They get a
 	// new deadline, because one unresponsive leader uses up the first.
-	last, cancel := c.within(ctx, c.config.RequestTimeout/3)
+	last, cancel := c.withTimeout(ctx, c.config.RequestTimeout/3)
 	defer cancel()
 	lists.start, _ = admin.ListStartOffsets(last, topics...)
 	return lists

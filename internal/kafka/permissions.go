@@ -11,9 +11,10 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Rights is a principal's authorized operations (KIP-430), as a bit set of AclOperation codes. For a topic, 0 means
+// AuthorizedOperations is a principal's authorized operations (KIP-430), as a bit set of AclOperation codes. For a
+// topic, 0 means
 // that the cluster does not report them.
-type Rights int32
+type AuthorizedOperations int32
 
 // Operation is an ACL operation.
 type Operation int
@@ -28,26 +29,27 @@ const (
 )
 
 // Grants reports whether the operation is known to be allowed.
-func (r Rights) Grants(operation Operation) bool {
+func (r AuthorizedOperations) Grants(operation Operation) bool {
 	return r&(1<<operation) != 0
 }
 
 // Denies reports whether the operation is known to be denied.
-func (r Rights) Denies(operation Operation) bool {
+func (r AuthorizedOperations) Denies(operation Operation) bool {
 	return r != 0 && !r.Grants(operation)
 }
 
-// write reports whether any modifying operation is allowed.
-func (r Rights) write() bool {
+// allowWrites reports whether any modifying operation is allowed.
+func (r AuthorizedOperations) allowWrites() bool {
 	return r.Grants(OperationCreate) || r.Grants(OperationDelete) || r.Grants(OperationAlter) ||
 		r.Grants(OperationAlterConfigs)
 }
 
-// rightsFrom converts a topic's authorized operations. Metadata lists a topic only to principals with Describe, so a
+// operationsFrom converts a topic's authorized operations. Metadata lists a topic only to principals with Describe, so
+// a
 // set without Describe means that the cluster does not report operations.
-func rightsFrom(bits int32) Rights {
-	if rights := Rights(bits); bits != math.MinInt32 && rights.Grants(OperationDescribe) {
-		return rights
+func operationsFrom(bits int32) AuthorizedOperations {
+	if authorized := AuthorizedOperations(bits); bits != math.MinInt32 && authorized.Grants(OperationDescribe) {
+		return authorized
 	}
 	return 0
 }
@@ -55,11 +57,11 @@ func rightsFrom(bits int32) Rights {
 // MayWrite reports whether the principal is known to be allowed to modify a topic, which need not exist.
 func (c *Client) MayWrite(ctx context.Context, name string) bool {
 	topic, _ := c.lookup(ctx, name)
-	return topic.Rights.write()
+	return topic.AuthorizedOperations.allowWrites()
 }
 
 // allClusterOperations are the operations that Kafka reports for the cluster resource (AclEntry.supportedOperations).
-const allClusterOperations Rights = 1<<kmsg.ACLOperationCreate | 1<<kmsg.ACLOperationAlter |
+const allClusterOperations AuthorizedOperations = 1<<kmsg.ACLOperationCreate | 1<<kmsg.ACLOperationAlter |
 	1<<kmsg.ACLOperationDescribe | 1<<kmsg.ACLOperationClusterAction | 1<<kmsg.ACLOperationDescribeConfigs |
 	1<<kmsg.ACLOperationAlterConfigs | 1<<kmsg.ACLOperationIdempotentWrite
 
@@ -73,8 +75,8 @@ func (c *Client) MayDeleteAnyTopic(ctx context.Context) bool {
 			return false, err
 		}
 
-		rights, reported, err := c.rightsOnCluster(ctx)
-		return reported && rights&allClusterOperations == allClusterOperations, err
+		authorized, reported, err := c.clusterOperations(ctx)
+		return reported && authorized&allClusterOperations == allClusterOperations, err
 	})
 
 	return allowed
@@ -88,24 +90,24 @@ func (c *Client) isReadOnly(ctx context.Context, topics map[string]Topic) (bool,
 	}
 
 	for _, topic := range topics {
-		if topic.Rights == 0 || topic.Rights.write() {
+		if topic.AuthorizedOperations == 0 || topic.AuthorizedOperations.allowWrites() {
 			return false, nil
 		}
 	}
 
 	// This request comes last because most principals can modify some topic.
-	rights, reported, err := c.rightsOnCluster(ctx)
-	return reported && !rights.Grants(OperationCreate), err
+	authorized, reported, err := c.clusterOperations(ctx)
+	return reported && !authorized.Grants(OperationCreate), err
 }
 
-// rightsOnCluster returns the principal's authorized operations on the cluster, and whether the broker reports them.
-func (c *Client) rightsOnCluster(ctx context.Context) (rights Rights, reported bool, err error) {
+// clusterOperations returns the principal's authorized operations on the cluster, and whether the broker reports them.
+func (c *Client) clusterOperations(ctx context.Context) (authorized AuthorizedOperations, reported bool, err error) {
 	request := kmsg.NewPtrDescribeClusterRequest()
 	request.IncludeClusterAuthorizedOperations = true
-	cluster, _, err := answerTo[*kmsg.DescribeClusterResponse](ctx, c, request)
+	cluster, _, err := sendRequest[*kmsg.DescribeClusterResponse](ctx, c, request)
 	var unsupported *UnsupportedError
 	if errors.As(err, &unsupported) {
-		return c.clusterRightsFromMetadata(ctx)
+		return c.clusterOperationsFromMetadata(ctx)
 	}
 	if err != nil {
 		return 0, false, err
@@ -113,12 +115,14 @@ func (c *Client) rightsOnCluster(ctx context.Context) (rights Rights, reported b
 
 	// A principal without Describe on the cluster gets an empty set (KafkaApis.handleDescribeCluster, Apache Kafka
 	// 4.4).
-	rights = Rights(cluster.ClusterAuthorizedOperations)
-	return rights, cluster.ErrorCode == 0 && rights != math.MinInt32, nil
+	authorized = AuthorizedOperations(cluster.ClusterAuthorizedOperations)
+	return authorized, cluster.ErrorCode == 0 && authorized != math.MinInt32, nil
 }
 
-// clusterRightsFromMetadata is for Kafka 2.3 to 2.7, which have no DescribeCluster request (KIP-430, KIP-700).
-func (c *Client) clusterRightsFromMetadata(ctx context.Context) (rights Rights, reported bool, err error) {
+// clusterOperationsFromMetadata is for Kafka 2.3 to 2.7, which have no DescribeCluster request (KIP-430, KIP-700).
+func (c *Client) clusterOperationsFromMetadata(ctx context.Context) (authorized AuthorizedOperations, reported bool,
+	err error,
+) {
 	request := onlyBrokers()
 	request.IncludeClusterAuthorizedOperations = true
 	response, _, err := c.metadata(ctx, request)
@@ -126,5 +130,5 @@ func (c *Client) clusterRightsFromMetadata(ctx context.Context) (rights Rights, 
 		return 0, false, err
 	}
 
-	return Rights(response.AuthorizedOperations), response.AuthorizedOperations != math.MinInt32, nil
+	return AuthorizedOperations(response.AuthorizedOperations), response.AuthorizedOperations != math.MinInt32, nil
 }

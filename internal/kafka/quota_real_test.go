@@ -77,7 +77,7 @@ func TestRealCreate_WaitsForTheMutationQuota(t *testing.T) {
 	plan := over(t, timeout, nil, strings.Split(real.Bootstrap(), ",")...)
 	together(10, func(name string) {
 		topic := kafka.NewTopic{Name: "plan-" + name, Partitions: 50, ReplicationFactor: 1}
-		if err := plan.ProbeCreate(deadline(t, time.Minute), topic); err != nil && !kafka.IsThrottled(err) {
+		if err := plan.ValidateCreate(deadline(t, time.Minute), topic); err != nil && !kafka.IsThrottled(err) {
 			t.Errorf("%s: %v", name, err)
 		}
 	})

@@ -24,8 +24,8 @@ const (
 // operation (QuorumController.java, Apache Kafka 4.4).
 const reassignBatch = 1000
 
-// Move is a planned or running reassignment of one partition. Replicas are broker IDs.
-type Move struct {
+// Reassignment is a planned or running reassignment of one partition. Replicas are broker IDs.
+type Reassignment struct {
 	Partition int64
 	// Target lists the final replicas, the preferred leader first.
 	Target []int64
@@ -33,7 +33,7 @@ type Move struct {
 	Adding, Removing []int64
 }
 
-func (m Move) String() string {
+func (m Reassignment) String() string {
 	return fmt.Sprintf("partition %d: adding %v, removing %v", m.Partition, m.Adding, m.Removing)
 }
 
@@ -55,57 +55,57 @@ func (c *Client) SetReplicationFactor(ctx context.Context, name string, factor i
 		return err
 	}
 
-	moving, err := c.listMoves(ctx)
+	reassigning, err := c.listReassignments(ctx)
 	if err != nil {
 		return err
 	}
 
-	var foreign []Move
-	for _, move := range moving[name] {
-		if int64(len(move.Target)) != factor {
-			foreign = append(foreign, move)
+	var foreign []Reassignment
+	for _, reassignment := range reassigning[name] {
+		if int64(len(reassignment.Target)) != factor {
+			foreign = append(foreign, reassignment)
 		}
 
 		for i := range topic.Assignments {
-			if topic.Assignments[i].Partition == move.Partition {
-				topic.Assignments[i].Replicas = move.Target
+			if topic.Assignments[i].Partition == reassignment.Partition {
+				topic.Assignments[i].Replicas = reassignment.Target
 			}
 		}
 	}
 
 	if len(foreign) > 0 {
-		return &MovingError{Topic: name, Moves: foreign}
+		return &ReassigningError{Topic: name, Reassignments: foreign}
 	}
 
-	moves := newMoves(topic.Assignments, brokers, int(factor))
-	for batch := range slices.Chunk(moves, reassignBatch) {
-		err := c.write(ctx, factor, func(ctx context.Context) error { return c.sendMoves(ctx, name, batch) })
+	reassignments := newReassignments(topic.Assignments, brokers, int(factor))
+	for batch := range slices.Chunk(reassignments, reassignBatch) {
+		err := c.write(ctx, factor, func(ctx context.Context) error { return c.sendReassignments(ctx, name, batch) })
 		if err != nil {
 			return err
 		}
 	}
 
-	if len(moves)+len(moving[name]) == 0 {
+	if len(reassignments)+len(reassigning[name]) == 0 {
 		return nil
 	}
 
-	return c.awaitMoves(ctx, name, factor, append(moves, moving[name]...))
+	return c.awaitReassignments(ctx, name, factor, append(reassignments, reassigning[name]...))
 }
 
-// newMoves returns the reassignments that bring a topic to a replication factor.
-func newMoves(partitions []Assignment, brokers []Broker, factor int) []Move {
-	var moves []Move
+// newReassignments returns the reassignments that bring a topic to a replication factor.
+func newReassignments(partitions []Assignment, brokers []Broker, factor int) []Reassignment {
+	var reassignments []Reassignment
 	for i, target := range place(partitions, brokers, factor) {
 		before := partitions[i].Replicas
 		if !slices.Equal(before, target) {
-			moves = append(moves, Move{
+			reassignments = append(reassignments, Reassignment{
 				Partition: partitions[i].Partition, Target: target,
 				Adding: without(target, before), Removing: without(before, target),
 			})
 		}
 	}
 
-	return moves
+	return reassignments
 }
 
 // without returns the elements of list that are not in other.
@@ -116,18 +116,18 @@ func without(list, other []int64) []int64 {
 // brokersFor returns the live brokers. If the factor requires brokers that are in the snapshot but now missing, it
 // waits up to the request timeout for them to restart.
 func (c *Client) brokersFor(ctx context.Context, name string, factor int64) (brokers []Broker, err error) {
-	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
 	defer cancel()
 
 	err = c.retry(ctx, func() error {
 		if brokers, err = c.liveBrokers(ctx); err != nil {
-			return unlessRefused(err)
+			return retriableUnlessPermanent(err)
 		}
 
 		if live := int64(len(brokers)); live < factor {
 			missing := &BrokersError{Topic: name, Wanted: factor, Brokers: live}
 			if c.hadBrokers(factor) {
-				return passing(missing)
+				return retriable(missing)
 			}
 			return missing
 		}
@@ -142,17 +142,17 @@ func (c *Client) brokersFor(ctx context.Context, name string, factor int64) (bro
 func (c *Client) awaitReplicas(
 	ctx context.Context, name string, accept func(replicas int) bool,
 ) (topic Topic, err error) {
-	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
 	defer cancel()
 
 	err = c.retry(ctx, func() error {
 		if topic, err = c.lookupComplete(ctx, name); err != nil {
-			return unlessRefused(err)
+			return retriableUnlessPermanent(err)
 		}
 
 		for _, partition := range topic.Assignments {
 			if !accept(len(partition.Replicas)) {
-				return passing(fmt.Errorf("partition %d has replicas %v and is not being reassigned",
+				return retriable(fmt.Errorf("partition %d has replicas %v and is not being reassigned",
 					partition.Partition, partition.Replicas))
 			}
 		}
@@ -162,17 +162,18 @@ func (c *Client) awaitReplicas(
 	return topic, err
 }
 
-// awaitMoves waits until the topic's reassignments finish, and then elects the preferred leaders. last lists the
+// awaitReassignments waits until the topic's reassignments finish, and then elects the preferred leaders. last lists
+// the
 // reassignments that are running at the start.
-func (c *Client) awaitMoves(ctx context.Context, name string, factor int64, last []Move) error {
+func (c *Client) awaitReassignments(ctx context.Context, name string, factor int64, last []Reassignment) error {
 	err := c.retry(ctx, func() error {
-		moving, err := c.listMoves(ctx)
+		reassigning, err := c.listReassignments(ctx)
 		if err != nil {
-			return unlessRefused(err)
+			return retriableUnlessPermanent(err)
 		}
 
-		if last = moving[name]; len(last) > 0 {
-			return passing(errors.New("the reassignment is still in progress"))
+		if last = reassigning[name]; len(last) > 0 {
+			return retriable(errors.New("the reassignment is still in progress"))
 		}
 		return nil
 	})
@@ -182,30 +183,30 @@ func (c *Client) awaitMoves(ctx context.Context, name string, factor int64, last
 		topic, err = c.awaitReplicas(ctx, name, func(replicas int) bool { return int64(replicas) == factor })
 	}
 	if err != nil {
-		return &UnfinishedError{Topic: name, Moves: last, Cause: err}
+		return &UnfinishedError{Topic: name, Reassignments: last, Cause: err}
 	}
 
 	c.electPreferred(ctx, topic)
 	return nil
 }
 
-// sendMoves starts reassignments. It is idempotent.
-func (c *Client) sendMoves(ctx context.Context, name string, moves []Move) error {
+// sendReassignments starts reassignments. It is idempotent.
+func (c *Client) sendReassignments(ctx context.Context, name string, reassignments []Reassignment) error {
 	request := kmsg.NewPtrAlterPartitionAssignmentsRequest()
 	request.TimeoutMillis = c.timeoutMillis()
 	topic := kmsg.NewAlterPartitionAssignmentsRequestTopic()
 	topic.Topic = name
-	for _, move := range moves {
+	for _, reassignment := range reassignments {
 		partition := kmsg.NewAlterPartitionAssignmentsRequestTopicPartition()
-		partition.Partition = int32(move.Partition)
-		for _, id := range move.Target {
+		partition.Partition = int32(reassignment.Partition)
+		for _, id := range reassignment.Target {
 			partition.Replicas = append(partition.Replicas, int32(id))
 		}
 		topic.Partitions = append(topic.Partitions, partition)
 	}
 
 	request.Topics = append(request.Topics, topic)
-	response, broker, err := answerTo[*kmsg.AlterPartitionAssignmentsResponse](ctx, c, request)
+	response, broker, err := sendRequest[*kmsg.AlterPartitionAssignmentsResponse](ctx, c, request)
 	if err == nil {
 		err = newError(alterReassignments, name, response.ErrorCode, response.ErrorMessage, broker)
 	}
@@ -225,11 +226,11 @@ func (c *Client) sendMoves(ctx context.Context, name string, moves []Move) error
 	return nil
 }
 
-// listMoves returns all running reassignments, by topic.
-func (c *Client) listMoves(ctx context.Context) (map[string][]Move, error) {
+// listReassignments returns all running reassignments, by topic.
+func (c *Client) listReassignments(ctx context.Context) (map[string][]Reassignment, error) {
 	request := kmsg.NewPtrListPartitionReassignmentsRequest()
 	request.TimeoutMillis = c.timeoutMillis()
-	response, broker, err := answerTo[*kmsg.ListPartitionReassignmentsResponse](ctx, c, request)
+	response, broker, err := sendRequest[*kmsg.ListPartitionReassignmentsResponse](ctx, c, request)
 	if err == nil {
 		err = newError(listReassignments, "", response.ErrorCode, response.ErrorMessage, broker)
 	}
@@ -237,30 +238,31 @@ func (c *Client) listMoves(ctx context.Context) (map[string][]Move, error) {
 		return nil, err
 	}
 
-	moves := map[string][]Move{}
+	reassignments := map[string][]Reassignment{}
 	for _, topic := range response.Topics {
 		for _, p := range topic.Partitions {
 			removing := brokerIDs(p.RemovingReplicas)
-			moves[topic.Topic] = append(moves[topic.Topic], Move{
+			reassignments[topic.Topic] = append(reassignments[topic.Topic], Reassignment{
 				Partition: int64(p.Partition), Adding: brokerIDs(p.AddingReplicas), Removing: removing,
 				// During a reassignment, Replicas contains both the old and the new replicas.
 				Target: without(brokerIDs(p.Replicas), removing),
 			})
 		}
-		slices.SortFunc(moves[topic.Topic], func(a, b Move) int { return int(a.Partition - b.Partition) })
+		slices.SortFunc(reassignments[topic.Topic],
+			func(a, b Reassignment) int { return int(a.Partition - b.Partition) })
 	}
 
-	return moves, nil
+	return reassignments, nil
 }
 
-// Moves returns the reassignments that were running at the first call, by topic.
-func (c *Client) Moves(ctx context.Context) (map[string][]Move, error) {
-	return c.moves.get(func() (map[string][]Move, error) { return c.listMoves(ctx) })
+// Reassignments returns the reassignments that were running at the first call, by topic.
+func (c *Client) Reassignments(ctx context.Context) (map[string][]Reassignment, error) {
+	return c.reassignments.get(func() (map[string][]Reassignment, error) { return c.listReassignments(ctx) })
 }
 
 // electPreferred triggers a preferred leader election. Errors are ignored because Kafka does the same within minutes.
 func (c *Client) electPreferred(ctx context.Context, topic Topic) {
-	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
 	defer cancel()
 
 	partitions := kadm.TopicsSet{}
@@ -271,14 +273,14 @@ func (c *Client) electPreferred(ctx context.Context, topic Topic) {
 	_, _ = kadm.NewClient(c.kgo).ElectLeaders(ctx, kadm.ElectPreferredReplica, partitions)
 }
 
-// MovingError means that a running reassignment conflicts with the requested change.
-type MovingError struct {
-	Topic string
-	Moves []Move
+// ReassigningError means that a running reassignment conflicts with the requested change.
+type ReassigningError struct {
+	Topic         string
+	Reassignments []Reassignment
 }
 
-func (e *MovingError) Error() string {
-	return fmt.Sprintf("topic %q is being reassigned: %s", e.Topic, movesText(e.Moves))
+func (e *ReassigningError) Error() string {
+	return fmt.Sprintf("topic %q is being reassigned: %s", e.Topic, describeReassignments(e.Reassignments))
 }
 
 // BrokersError means that the replication factor exceeds the number of brokers.
@@ -295,20 +297,21 @@ func (e *BrokersError) Error() string {
 // UnfinishedError means that the client stopped waiting for a reassignment. The cluster continues it.
 type UnfinishedError struct {
 	Topic string
-	// Moves are the reassignments that were still running at the last check.
-	Moves []Move
-	Cause error
+	// Reassignments are the reassignments that were still running at the last check.
+	Reassignments []Reassignment
+	Cause         error
 }
 
 func (e *UnfinishedError) Error() string {
-	return fmt.Sprintf("topic %q: the reassignment has not finished (%s): %v", e.Topic, movesText(e.Moves), e.Cause)
+	return fmt.Sprintf("topic %q: the reassignment has not finished (%s): %v",
+		e.Topic, describeReassignments(e.Reassignments), e.Cause)
 }
 
 func (e *UnfinishedError) Unwrap() error { return e.Cause }
 
-func movesText(moves []Move) string {
+func describeReassignments(reassignments []Reassignment) string {
 	var texts []string
-	for _, m := range moves {
+	for _, m := range reassignments {
 		texts = append(texts, m.String())
 	}
 	return strings.Join(texts, "; ")

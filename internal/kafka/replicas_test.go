@@ -16,24 +16,24 @@ import (
 )
 
 // movable starts a fake cluster with one topic of two partitions on brokers 0 and 1.
-func movable(t *testing.T) (*kafkatest.Fake, *kafkatest.FakeMoves) {
+func movable(t *testing.T) (*kafkatest.Fake, *kafkatest.FakeReassignments) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 2, nil)
-	moves := fake.Moves(t)
-	moves.Place("t", 0, 0)
-	moves.Place("t", 1, 1)
-	return fake, moves
+	reassignments := fake.Reassignments(t)
+	reassignments.Place("t", 0, 0)
+	reassignments.Place("t", 1, 1)
+	return fake, reassignments
 }
 
 // replicas returns the assignment of the topic that [movable] created.
-func replicas(moves *kafkatest.FakeMoves) [][]int32 {
-	return [][]int32{moves.Replicas("t", 0), moves.Replicas("t", 1)}
+func replicas(reassignments *kafkatest.FakeReassignments) [][]int32 {
+	return [][]int32{reassignments.Replicas("t", 0), reassignments.Replicas("t", 1)}
 }
 
 // An increase keeps the existing replicas, a decrease removes some, and an unchanged factor sends nothing.
 func TestSetReplicationFactor_ReassignsAndWaits(t *testing.T) {
-	fake, moves := movable(t)
+	fake, reassignments := movable(t)
 	client := connect(t, fake, 10*time.Second)
 	ctx := deadline(t, 30*time.Second)
 	for _, step := range []struct {
@@ -45,12 +45,12 @@ func TestSetReplicationFactor_ReassignsAndWaits(t *testing.T) {
 		{2, [][]int32{{0, 2}, {1, 2}}},
 	} {
 		fake.ForgetRequests()
-		before := replicas(moves)
+		before := replicas(reassignments)
 		if err := client.SetReplicationFactor(ctx, "t", step.factor); err != nil {
 			t.Fatal(err)
 		}
 
-		if diff := cmp.Diff(step.want, replicas(moves)); diff != "" {
+		if diff := cmp.Diff(step.want, replicas(reassignments)); diff != "" {
 			t.Errorf("to %d:\n%s", step.factor, diff)
 		}
 		if sent := fake.Requests()["AlterPartitionAssignments"]; sent > 0 && cmp.Equal(before, step.want) {
@@ -66,46 +66,46 @@ func TestSetReplicationFactor_ReassignsAndWaits(t *testing.T) {
 
 // One broker shows a partition that was just added, and the next one may not.
 func TestSetReplicationFactor_IncludesPartitionsJustAdded(t *testing.T) {
-	fake, moves := movable(t)
+	fake, reassignments := movable(t)
 	client, ctx := connect(t, fake, 10*time.Second), deadline(t, 30*time.Second)
 	if err := client.SetPartitions(ctx, "t", 3); err != nil {
 		t.Fatal(err)
 	}
 
-	moves.Place("t", 2, 2)
-	moves.Lag(2)
-	if err := client.SetReplicationFactor(ctx, "t", 2); err != nil || len(moves.Replicas("t", 2)) != 2 {
-		t.Errorf("replicas %v: %v", moves.Replicas("t", 2), err)
+	reassignments.Place("t", 2, 2)
+	reassignments.Lag(2)
+	if err := client.SetReplicationFactor(ctx, "t", 2); err != nil || len(reassignments.Replicas("t", 2)) != 2 {
+		t.Errorf("replicas %v: %v", reassignments.Replicas("t", 2), err)
 	}
 }
 
 // A running reassignment to the requested factor is joined, and only the remaining partitions are started. A
 // reassignment to a different factor is left alone.
 func TestSetReplicationFactor_JoinsOnlyMatchingReassignment(t *testing.T) {
-	fake, moves := movable(t)
+	fake, reassignments := movable(t)
 	client := connect(t, fake, 10*time.Second)
 	ctx := deadline(t, 30*time.Second)
-	moves.Begin("t", 0, 2, 1) // old and new replicas add up to three until it finishes
+	reassignments.Begin("t", 0, 2, 1) // old and new replicas add up to three until it finishes
 	if err := client.SetReplicationFactor(ctx, "t", 2); err != nil {
 		t.Fatal(err)
 	}
 
-	if diff := cmp.Diff([][]int32{{2, 1}, {1, 0}}, replicas(moves)); diff != "" {
+	if diff := cmp.Diff([][]int32{{2, 1}, {1, 0}}, replicas(reassignments)); diff != "" {
 		t.Error(diff)
 	}
 
-	moves.Last(-1)
-	moves.Begin("t", 1, 0, 2)
+	reassignments.Last(-1)
+	reassignments.Begin("t", 1, 0, 2)
 	fake.ForgetRequests()
 	err := client.SetReplicationFactor(ctx, "t", 3)
-	var moving *kafka.MovingError
-	if !errors.As(err, &moving) || len(moving.Moves) != 1 {
+	var reassigning *kafka.ReassigningError
+	if !errors.As(err, &reassigning) || len(reassigning.Reassignments) != 1 {
 		t.Fatalf("%v", err)
 	}
 
-	if move := moving.Moves[0]; move.String() != "partition 1: adding [2], removing [1]" ||
-		!cmp.Equal(move.Target, []int64{0, 2}) {
-		t.Errorf("%v to %v", move, move.Target)
+	if reassignment := reassigning.Reassignments[0]; reassignment.String() != "partition 1: adding [2], removing [1]" ||
+		!cmp.Equal(reassignment.Target, []int64{0, 2}) {
+		t.Errorf("%v to %v", reassignment, reassignment.Target)
 	}
 
 	for kind, n := range fake.Requests() {
@@ -118,15 +118,17 @@ func TestSetReplicationFactor_JoinsOnlyMatchingReassignment(t *testing.T) {
 // Both a timeout and a canceled reassignment are reported.
 func TestSetReplicationFactor_ReportsUnfinishedReassignment(t *testing.T) {
 	t.Parallel()
-	for name, prepare := range map[string]func(moves *kafkatest.FakeMoves){
-		"deadline":              func(moves *kafkatest.FakeMoves) { moves.Last(-1) },
-		"cancelled by somebody": func(moves *kafkatest.FakeMoves) { moves.OnMove(func() { go moves.Cancel() }) },
+	for name, prepare := range map[string]func(reassignments *kafkatest.FakeReassignments){
+		"deadline": func(reassignments *kafkatest.FakeReassignments) { reassignments.Last(-1) },
+		"cancelled by somebody": func(reassignments *kafkatest.FakeReassignments) {
+			reassignments.OnBegin(func() { go reassignments.Cancel() })
+		},
 	} {
-		fake, moves := movable(t)
-		prepare(moves)
+		fake, reassignments := movable(t)
+		prepare(reassignments)
 		err := connect(t, fake, 2*time.Second).SetReplicationFactor(deadline(t, 3*time.Second), "t", 2)
 		var unfinished *kafka.UnfinishedError
-		if !errors.As(err, &unfinished) || (len(unfinished.Moves) > 0) != (name == "deadline") {
+		if !errors.As(err, &unfinished) || (len(unfinished.Reassignments) > 0) != (name == "deadline") {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -14,8 +14,10 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// answerTo sends a request and returns the typed response and the name of the responding broker.
-func answerTo[Response kmsg.Response](ctx context.Context, c *Client, request kmsg.Request) (Response, string, error) {
+// sendRequest sends a request and returns the typed response and the name of the responding broker.
+func sendRequest[Response kmsg.Response](ctx context.Context, c *Client, request kmsg.Request) (Response, string,
+	error,
+) {
 	var none Response
 	result, broker, err := c.send(ctx, request)
 	if err != nil {
@@ -24,14 +26,14 @@ func answerTo[Response kmsg.Response](ctx context.Context, c *Client, request km
 
 	response, ok := result.(Response)
 	if !ok {
-		return none, "", anotherKind(request)
+		return none, "", unexpectedResponse(request)
 	}
 
 	return response, broker, nil
 }
 
-// anotherKind returns the error for a response that does not match its request.
-func anotherKind(request kmsg.Request) error {
+// unexpectedResponse returns the error for a response that does not match its request.
+func unexpectedResponse(request kmsg.Request) error {
 	return fmt.Errorf("unexpected response to %s", kmsg.NameForKey(request.Key()))
 }
 
@@ -55,12 +57,12 @@ func (c *Client) sendCreate(ctx context.Context, spec NewTopic, validateOnly boo
 	}
 
 	request.Topics = append(request.Topics, topic)
-	response, broker, err := answerTo[*kmsg.CreateTopicsResponse](ctx, c, request)
+	response, broker, err := sendRequest[*kmsg.CreateTopicsResponse](ctx, c, request)
 	if err != nil {
 		return Topic{}, err
 	}
 	if len(response.Topics) != 1 {
-		return Topic{}, anotherKind(request)
+		return Topic{}, unexpectedResponse(request)
 	}
 
 	part := response.Topics[0]
@@ -86,12 +88,12 @@ func (c *Client) sendPartitions(ctx context.Context, name string, total int64, v
 	topic := kmsg.NewCreatePartitionsRequestTopic()
 	topic.Topic, topic.Count = name, int32(total)
 	request.Topics = append(request.Topics, topic)
-	response, broker, err := answerTo[*kmsg.CreatePartitionsResponse](ctx, c, request)
+	response, broker, err := sendRequest[*kmsg.CreatePartitionsResponse](ctx, c, request)
 	if err != nil {
 		return err
 	}
 	if len(response.Topics) != 1 {
-		return anotherKind(request)
+		return unexpectedResponse(request)
 	}
 
 	return newError("CreatePartitions", name, response.Topics[0].ErrorCode, response.Topics[0].ErrorMessage, broker)
@@ -105,12 +107,12 @@ func (c *Client) sendChange(ctx context.Context, name string, change topicconfig
 	resource.ResourceType, resource.ResourceName = kmsg.ConfigResourceTypeTopic, name
 	resource.Configs = alterations(change)
 	request.Resources = append(request.Resources, resource)
-	response, broker, err := answerTo[*kmsg.IncrementalAlterConfigsResponse](ctx, c, request)
+	response, broker, err := sendRequest[*kmsg.IncrementalAlterConfigsResponse](ctx, c, request)
 	if err != nil {
 		return err
 	}
 	if len(response.Resources) != 1 {
-		return anotherKind(request)
+		return unexpectedResponse(request)
 	}
 
 	part := response.Resources[0]
@@ -143,12 +145,12 @@ func (c *Client) sendDelete(ctx context.Context, name string) error {
 	topic := kmsg.NewDeleteTopicsRequestTopic()
 	topic.Topic = kmsg.StringPtr(name)
 	request.Topics = append(request.Topics, topic)
-	response, broker, err := answerTo[*kmsg.DeleteTopicsResponse](ctx, c, request)
+	response, broker, err := sendRequest[*kmsg.DeleteTopicsResponse](ctx, c, request)
 	if err != nil {
 		return err
 	}
 	if len(response.Topics) != 1 {
-		return anotherKind(request)
+		return unexpectedResponse(request)
 	}
 
 	return newError("DeleteTopics", name, response.Topics[0].ErrorCode, response.Topics[0].ErrorMessage, broker)
@@ -191,20 +193,20 @@ func (c *Client) Lookup(ctx context.Context, name string) error {
 // Reread reads a topic's current state, including this process's writes. Never derive planned values from it, because
 // Terraform requires them to match between plan and apply. For a missing topic, the error matches [IsUnknownTopic].
 func (c *Client) Reread(ctx context.Context, name string) (topic Topic, err error) {
-	ctx, cancel := c.within(ctx, c.config.RequestTimeout)
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
 	defer cancel()
 
 	err = c.retry(ctx, func() error {
 		topic, err = c.lookup(ctx, name)
 		if id, ours := c.created.Load(name); ours && (IsUnknownTopic(err) || err == nil && id != "" && id != topic.ID) {
-			return passing(cmp.Or(err, error(kerr.UnknownTopicOrPartition))) // this broker lags behind the creation
+			return retriable(cmp.Or(err, error(kerr.UnknownTopicOrPartition))) // this broker lags behind the creation
 		}
 		if err != nil {
 			return err
 		}
 
 		if topic.Entries, err = c.describeTopic(ctx, name); IsUnknownTopic(err) {
-			return passing(err) // the topic is in the metadata, so this broker lags
+			return retriable(err) // the topic is in the metadata, so this broker lags
 		}
 		return err
 	})

@@ -49,7 +49,7 @@ func ParseMechanism(text string) (Mechanism, bool) {
 	}
 
 	for _, mechanism := range Mechanisms() {
-		if bare(text) == bare(string(mechanism)) || bare(text) == bare(mechanism.OnTheWire()) {
+		if bare(text) == bare(string(mechanism)) || bare(text) == bare(mechanism.ProtocolName()) {
 			return mechanism, true
 		}
 	}
@@ -57,8 +57,8 @@ func ParseMechanism(text string) (Mechanism, bool) {
 	return "", false
 }
 
-// OnTheWire returns the mechanism's name in the Kafka protocol.
-func (m Mechanism) OnTheWire() string {
+// ProtocolName returns the mechanism's name in the Kafka protocol.
+func (m Mechanism) ProtocolName() string {
 	if m == AWSIAM {
 		return "AWS_MSK_IAM"
 	}
@@ -217,8 +217,8 @@ func (s *tokenSource) failed(err error) error {
 	)
 	switch {
 	case errors.As(err, &response) && response.Response != nil:
-		said := strings.Join([]string{response.Response.Status, response.ErrorCode, response.ErrorDescription}, " ")
-		failure.Reason = "it returned " + strings.TrimSpace(said)
+		reported := strings.Join([]string{response.Response.Status, response.ErrorCode, response.ErrorDescription}, " ")
+		failure.Reason = "it returned " + strings.TrimSpace(reported)
 	case errors.As(err, &sent):
 		failure.Reason = sent.Err.Error() // omits the URL, which may contain a secret
 	}

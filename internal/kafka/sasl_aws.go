@@ -64,7 +64,7 @@ type awsMechanism struct {
 }
 
 // Name implements [sasl.Mechanism].
-func (*awsMechanism) Name() string { return AWSIAM.OnTheWire() }
+func (*awsMechanism) Name() string { return AWSIAM.ProtocolName() }
 
 // Authenticate returns the signed payload for one broker.
 func (l *awsMechanism) Authenticate(ctx context.Context, address string) (sasl.Session, []byte, error) {

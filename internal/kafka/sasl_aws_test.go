@@ -130,12 +130,12 @@ func TestAWSMechanism_UsesSignatureVersion4(t *testing.T) {
 	} {
 		t.Run(one.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				login := &awsMechanism{settings: AWS{
+				auth := &awsMechanism{settings: AWS{
 					Region: one.setting, AccessKey: accessKey,
 					SecretKey: NewSecret(secret), SessionToken: NewSecret(one.token),
 				}, timeout: time.Minute}
 				for range 2 {
-					_, payload, err := login.Authenticate(t.Context(), one.address)
+					_, payload, err := auth.Authenticate(t.Context(), one.address)
 					if err != nil {
 						t.Fatal(err)
 					}
@@ -148,12 +148,12 @@ func TestAWSMechanism_UsesSignatureVersion4(t *testing.T) {
 }
 
 // stsServer imitates AWS STS. It issues credentials for the requests that the callback accepts.
-func stsServer(t *testing.T, right func(url.Values) bool) {
+func stsServer(t *testing.T, isValid func(url.Values) bool) {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_ = r.ParseForm() // the callback rejects a malformed request
 		action := r.PostForm.Get("Action")
-		if !right(r.PostForm) {
+		if !isValid(r.PostForm) {
 			w.WriteHeader(http.StatusForbidden)
 			_, _ = fmt.Fprint(w, `<ErrorResponse>
   <Error><Type>Sender</Type><Code>AccessDenied</Code><Message>not this one</Message></Error>
@@ -201,8 +201,8 @@ func TestAWSMechanism_SupportsAllCredentialSources(t *testing.T) {
 	fixed := AWS{Region: "eu-west-1", AccessKey: "AK", SecretKey: NewSecret("base-secret")}
 	assume := fixed
 	assume.RoleARN, assume.ExternalID, assume.RoleSessionName = role, "ext", "me"
-	refused := assume
-	refused.ExternalID = "other"
+	rejected := assume
+	rejected.ExternalID = "other"
 	webIdentity := AWS{Region: "eu-west-1", RoleARN: role, WebIdentityTokenFile: file}
 	for name, one := range map[string]struct {
 		settings    AWS
@@ -213,20 +213,20 @@ func TestAWSMechanism_SupportsAllCredentialSources(t *testing.T) {
 		"profile":      {AWS{Region: "eu-west-1", Profile: "ops"}, "AKOPS", "ops-secret"},
 		"config file":  {AWS{SharedConfigFiles: []string{shared}}, "ASIATEMP", "temp-secret"},
 		"missing file": {AWS{SharedConfigFiles: []string{shared + ".missing"}}, "shared_config_files", ""},
-		"refused":      {refused, "AccessDenied: not this one", ""},
+		"refused":      {rejected, "AccessDenied: not this one", ""},
 		"no region":    {AWS{AccessKey: "AK", SecretKey: NewSecret("SK")}, "the region is not known", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 			defer cancel()
 
-			login := &awsMechanism{settings: one.settings, timeout: 10 * time.Second}
+			auth := &awsMechanism{settings: one.settings, timeout: 10 * time.Second}
 			address := "kafka.example:9098"
 			if one.settings.SharedConfigFiles != nil {
 				address = "b-1.x.c2.kafka.eu-west-1.amazonaws.com:9098" // the only source of the region
 			}
 
-			_, payload, err := login.Authenticate(ctx, address)
+			_, payload, err := auth.Authenticate(ctx, address)
 			if one.secret == "" {
 				var token *TokenError
 				if !errors.As(err, &token) || !strings.Contains(token.Reason, one.key) {

@@ -19,21 +19,21 @@ import (
 const clientSecret = "secret-of-the-client"
 
 // endpoint returns a token source whose endpoint is the given handler.
-func endpoint(t *testing.T, answer http.HandlerFunc) (source *tokenSource, asked *atomic.Int32) {
+func endpoint(t *testing.T, response http.HandlerFunc) (source *tokenSource, asked *atomic.Int32) {
 	t.Helper()
 	asked = &atomic.Int32{}
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		asked.Add(1)
-		answer(w, r)
+		response(w, r)
 	}))
 	t.Cleanup(server.Close)
 	settings := OAuth{TokenURL: server.URL + "/token?key=private", ClientID: "c", ClientSecret: NewSecret(clientSecret)}
-	login := &SASL{Mechanism: OAuthBearer, OAuth: settings}
-	return newTokenSource(Config{RequestTimeout: 3 * time.Second, SASL: login}), asked
+	auth := &SASL{Mechanism: OAuthBearer, OAuth: settings}
+	return newTokenSource(Config{RequestTimeout: 3 * time.Second, SASL: auth}), asked
 }
 
-// answering returns a handler with a fixed response.
-func answering(code int, contentType, body string) http.HandlerFunc {
+// respondWith returns a handler with a fixed response.
+func respondWith(code int, contentType, body string) http.HandlerFunc {
 	return func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", contentType)
 		w.WriteHeader(code)
@@ -45,13 +45,13 @@ func answering(code int, contentType, body string) http.HandlerFunc {
 // not followed, to protect the client secret.
 func TestTokenEndpoint_ReportsFailures(t *testing.T) {
 	const json = "application/json"
-	const refusal = `{"error":"invalid_client","error_description":"not ` + clientSecret + `"}`
-	other, stolen := endpoint(t, answering(200, json, `{"access_token":"stolen"}`))
-	for want, answer := range map[string]http.HandlerFunc{
-		"cannot parse json":    answering(200, "text/html", "<html>Sign in</html>"),
-		"missing access_token": answering(200, json, `{"issuer":"x"}`),
-		"it returned 401 Unauthorized invalid_client not (secret)": answering(401, json, refusal),
-		"it returned 503 Service Unavailable":                      answering(503, "text/plain", "later"),
+	const rejection = `{"error":"invalid_client","error_description":"not ` + clientSecret + `"}`
+	other, stolen := endpoint(t, respondWith(200, json, `{"access_token":"stolen"}`))
+	for want, response := range map[string]http.HandlerFunc{
+		"cannot parse json":    respondWith(200, "text/html", "<html>Sign in</html>"),
+		"missing access_token": respondWith(200, json, `{"issuer":"x"}`),
+		"it returned 401 Unauthorized invalid_client not (secret)": respondWith(401, json, rejection),
+		"it returned 503 Service Unavailable":                      respondWith(503, "text/plain", "later"),
 		"it returned 307 Temporary Redirect": func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, other.settings.TokenURL, http.StatusTemporaryRedirect)
 		},
@@ -60,7 +60,7 @@ func TestTokenEndpoint_ReportsFailures(t *testing.T) {
 			<-r.Context().Done()
 		},
 	} {
-		source, _ := endpoint(t, answer)
+		source, _ := endpoint(t, response)
 		start := time.Now()
 		_, err := source.token(t.Context())
 		var token *TokenError
@@ -85,7 +85,7 @@ func TestTokenEndpoint_ReportsFailures(t *testing.T) {
 func TestTokenEndpoint_CachesTokensUntilExpiry(t *testing.T) {
 	// A token that is about to expire is not reused.
 	for expires, want := range map[string]int32{`,"expires_in":3600`: 1, "": 3, `,"expires_in":5`: 3} {
-		source, asked := endpoint(t, answering(200, "application/json",
+		source, asked := endpoint(t, respondWith(200, "application/json",
 			`{"access_token":"t","token_type":"Bearer"`+expires+`}`))
 		for range 3 {
 			if token, err := source.token(t.Context()); token != "t" || err != nil {

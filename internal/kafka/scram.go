@@ -40,7 +40,7 @@ func (a *Accounts) Credentials(ctx context.Context, user string) (map[Credential
 		request.Users = []kmsg.DescribeUserSCRAMCredentialsRequestUser{{Name: user}}
 	}
 
-	response, broker, err := answerTo[*kmsg.DescribeUserSCRAMCredentialsResponse](ctx, a.client, request)
+	response, broker, err := sendRequest[*kmsg.DescribeUserSCRAMCredentialsResponse](ctx, a.client, request)
 	if err != nil {
 		return nil, err
 	}
@@ -101,12 +101,12 @@ func (a *Accounts) DeleteCredential(ctx context.Context, credential Credential) 
 // alterCredential sends a single change: Kafka rejects a request that names a user twice (ScramControlManager, 4.4).
 func (a *Accounts) alterCredential(ctx context.Context, request *kmsg.AlterUserSCRAMCredentialsRequest) error {
 	return a.write(ctx, func(ctx context.Context) error {
-		response, broker, err := answerTo[*kmsg.AlterUserSCRAMCredentialsResponse](ctx, a.client, request)
+		response, broker, err := sendRequest[*kmsg.AlterUserSCRAMCredentialsResponse](ctx, a.client, request)
 		if err != nil {
 			return err
 		}
 		if len(response.Results) != 1 {
-			return anotherKind(request)
+			return unexpectedResponse(request)
 		}
 
 		result := response.Results[0]

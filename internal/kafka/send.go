@@ -45,7 +45,7 @@ func (c *Client) runBootstrap() {
 		if c.retriesExhausted(failed, began) {
 			return failed
 		}
-		return passing(failed)
+		return retriable(failed)
 	})
 }
 
@@ -122,13 +122,13 @@ func (c *Client) send(ctx context.Context, request kmsg.Request) (kmsg.Response,
 		return nil, "", &UnreachableError{Request: name, Servers: c.config.Servers, Cause: err}
 	}
 
-	all, cancel := c.within(ctx, c.config.RequestTimeout)
+	all, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
 	defer cancel()
 
 	began := time.Now()
 	var shard kgo.ResponseShard
 	err := c.retry(all, func() error {
-		attempt, cancel := c.within(all, c.config.RequestTimeout/3)
+		attempt, cancel := c.withTimeout(all, c.config.RequestTimeout/3)
 		defer cancel()
 
 		shard = c.kgo.RequestSharded(attempt, request)[0]
@@ -153,7 +153,7 @@ func (c *Client) send(ctx context.Context, request kmsg.Request) (kmsg.Response,
 			return failed
 		}
 		c.refreshSeeds(all)
-		return passing(failed)
+		return retriable(failed)
 	})
 
 	return shard.Resp, brokerName(shard.Meta), err
@@ -168,7 +168,7 @@ type seeds struct {
 // refreshSeeds replaces the seed brokers with the live brokers. That cancels requests to the old seeds, so it is done
 // only if the list has changed.
 func (c *Client) refreshSeeds(ctx context.Context) {
-	ctx, cancel := c.within(ctx, c.config.RequestTimeout/6)
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout/6)
 	defer cancel()
 
 	response, err := onlyBrokers().RequestWith(ctx, c.kgo)
@@ -214,8 +214,8 @@ func (t *throttles) wait(ctx context.Context) bool {
 	}
 }
 
-// within returns a context with the timeout, extended by the remaining throttle time.
-func (c *Client) within(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
+// withTimeout returns a context with the timeout, extended by the remaining throttle time.
+func (c *Client) withTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
 	return context.WithTimeout(ctx, timeout+max(0, time.Until(time.UnixMilli(c.throttles.until.Load()))))
 }
 
@@ -252,8 +252,8 @@ type retriableError struct{ error }
 
 func (e retriableError) Unwrap() error { return e.error }
 
-// passing marks an error as retriable for [Client.retry].
-func passing(err error) error { return retriableError{err} }
+// retriable marks an error as retriable for [Client.retry].
+func retriable(err error) error { return retriableError{err} }
 
 // gaveUpError wraps the last error and the context's error. It prints only the former, which is more informative.
 type gaveUpError struct{ last, cause error }
@@ -261,13 +261,13 @@ type gaveUpError struct{ last, cause error }
 func (e *gaveUpError) Error() string   { return e.last.Error() }
 func (e *gaveUpError) Unwrap() []error { return []error{e.last, e.cause} }
 
-// unlessRefused marks an error as retriable, unless it is a permanent failure or a cancellation.
-func unlessRefused(err error) error {
+// retriableUnlessPermanent marks an error as retriable, unless it is a permanent failure or a cancellation.
+func retriableUnlessPermanent(err error) error {
 	var response *Error
 	if err == nil || isCancelled(err) || errors.As(err, &response) && !isRetriable(err) || isFinalFailure(err) {
 		return err
 	}
-	return passing(err)
+	return retriable(err)
 }
 
 // retry calls try with exponential backoff until it returns nil or an error not marked as retriable, or ctx ends.

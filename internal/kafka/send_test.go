@@ -33,8 +33,8 @@ func over(t *testing.T, timeout time.Duration, network dial, servers ...string) 
 	return client
 }
 
-// refusal is the error for a port with no listener.
-var refusal = &net.OpError{Op: "dial", Net: "tcp", Err: os.NewSyscallError("connect", syscall.ECONNREFUSED)}
+// connectionRefused is the error for a port with no listener.
+var connectionRefused = &net.OpError{Op: "dial", Net: "tcp", Err: os.NewSyscallError("connect", syscall.ECONNREFUSED)}
 
 // A starting cluster first refuses connections, then closes them, and finally serves. All callers share one wait.
 func TestClient_WaitsForStartingCluster(t *testing.T) {
@@ -43,7 +43,7 @@ func TestClient_WaitsForStartingCluster(t *testing.T) {
 	client := over(t, 20*time.Second, func(ctx context.Context, network, address string) (net.Conn, error) {
 		switch n := dials.Add(1); {
 		case n <= 7:
-			return nil, refusal
+			return nil, connectionRefused
 		case n <= 12:
 			ours, theirs := net.Pipe()
 			return ours, theirs.Close()
@@ -67,7 +67,7 @@ func TestClient_CachesBootstrapFailure(t *testing.T) {
 	var dials atomic.Int32
 	client := over(t, 2*time.Second, func(context.Context, string, string) (net.Conn, error) {
 		dials.Add(1)
-		return nil, refusal
+		return nil, connectionRefused
 	}, "192.0.2.1:9092")
 	cancelled, cancel := context.WithCancel(t.Context())
 	cancel()

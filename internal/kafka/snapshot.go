@@ -66,8 +66,8 @@ func (c *Client) Snapshot(ctx context.Context) (*Snapshot, error) {
 	return c.snapshot.get(func() (*Snapshot, error) { return c.Read(ctx) })
 }
 
-// seen returns the snapshot, or nil if none has been taken.
-func (c *Client) seen() *Snapshot {
+// cachedSnapshot returns the snapshot, or nil if none has been taken.
+func (c *Client) cachedSnapshot() *Snapshot {
 	c.snapshot.mu.Lock()
 	defer c.snapshot.mu.Unlock()
 	return c.snapshot.value
@@ -164,12 +164,12 @@ func (c *Client) BrokerWith(ctx context.Context, topic string) string {
 func (c *Client) metadataByBroker(
 	ctx context.Context, topics []kmsg.MetadataRequestTopic,
 ) map[int64]*kmsg.MetadataResponse {
-	snapshot := c.seen()
+	snapshot := c.cachedSnapshot()
 	if snapshot == nil {
 		return nil
 	}
 
-	ctx, cancel := c.within(ctx, c.config.RequestTimeout/6)
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout/6)
 	defer cancel()
 
 	var mu sync.Mutex
@@ -194,10 +194,11 @@ func (c *Client) metadataByBroker(
 	return responses
 }
 
-// SeesAll reports whether the principal may describe every topic with the prefix, which must be the same in all calls.
+// MayDescribeAll reports whether the principal may describe every topic with the prefix, which must be the same in all
+// calls.
 // A topic listing silently omits unauthorized topics, so this requests a random name: Kafka reports it as unknown only
 // to principals that may describe it.
-func (c *Client) SeesAll(ctx context.Context, prefix string) (bool, error) {
+func (c *Client) MayDescribeAll(ctx context.Context, prefix string) (bool, error) {
 	ask := func(prefix string) func() (bool, error) {
 		return func() (bool, error) {
 			err := c.mayDescribe(ctx, prefix+rand.Text())
@@ -208,7 +209,7 @@ func (c *Client) SeesAll(ctx context.Context, prefix string) (bool, error) {
 		}
 	}
 
-	all, err := c.seesAll.get(ask(""))
+	all, err := c.describesAll.get(ask(""))
 	if err != nil || all || prefix == "" {
 		return all, err
 	}
@@ -252,7 +253,7 @@ func (c *Client) liveBrokers(ctx context.Context) ([]Broker, error) {
 // the response must reflect the last write.
 func (c *Client) metadata(ctx context.Context, request *kmsg.MetadataRequest) (*kmsg.MetadataResponse, string, error) {
 	request.AllowAutoTopicCreation = false
-	return answerTo[*kmsg.MetadataResponse](ctx, c, request)
+	return sendRequest[*kmsg.MetadataResponse](ctx, c, request)
 }
 
 // describeAll adds the settings to every topic in the snapshot.
@@ -325,7 +326,7 @@ func (c *Client) describe(ctx context.Context, names []string) (described, error
 	}
 
 	out := described{entries: map[string]map[string]Entry{}, failed: map[string]error{}}
-	response, broker, err := answerTo[*kmsg.DescribeConfigsResponse](ctx, c, request)
+	response, broker, err := sendRequest[*kmsg.DescribeConfigsResponse](ctx, c, request)
 	if err != nil {
 		return out, err
 	}

@@ -90,9 +90,9 @@ func TestTLS_ReadsAllKeyFormats(t *testing.T) {
 	} {
 		settings := TLS{Certificate: selfSigned(t, one.of), Key: NewSecret(one.text)}
 		if one.encrypted {
-			refused(t, name, settings, "private_key_passphrase is missing")
+			expectError(t, name, settings, "private_key_passphrase is missing")
 			settings.Passphrase = NewSecret("correct horse")
-			refused(t, name, settings, "does not decrypt the key")
+			expectError(t, name, settings, "does not decrypt the key")
 			settings.Passphrase = NewSecret(passphrase)
 		}
 
@@ -101,12 +101,12 @@ func TestTLS_ReadsAllKeyFormats(t *testing.T) {
 		}
 		other := must[*ecdsa.PrivateKey](t)(ecdsa.GenerateKey(elliptic.P256(), rand.Reader))
 		settings.Certificate = selfSigned(t, other)
-		refused(t, name, settings, "cannot be used together")
+		expectError(t, name, settings, "cannot be used together")
 	}
 }
 
-// refused asserts an error's text, and that it does not contain the key.
-func refused(t *testing.T, name string, settings TLS, want string) {
+// expectError asserts an error's text, and that it does not contain the key.
+func expectError(t *testing.T, name string, settings TLS, want string) {
 	t.Helper()
 	_, err := settings.config()
 	var field *FieldError
@@ -146,7 +146,7 @@ func TestTLS_ReadsContentAndFiles(t *testing.T) {
 		"found a certificate rather than a k": {Certificate: root, Key: NewSecret(root)},
 		"private_key_pem is not encrypted":    {Certificate: root, Key: NewSecret(key), Passphrase: sesame},
 	} {
-		refused(t, want, settings, want)
+		expectError(t, want, settings, want)
 	}
 }
 

@@ -30,10 +30,10 @@ type Topic struct {
 	Assignments []Assignment
 	// Entries are the topic's settings by key, including inherited ones.
 	Entries map[string]Entry
-	// Rights are the principal's authorized operations on the topic.
-	Rights Rights
-	// MostReplicas is the largest replica count. During a reassignment, it includes both old and new replicas.
-	MostReplicas int64
+	// AuthorizedOperations are the principal's authorized operations on the topic.
+	AuthorizedOperations AuthorizedOperations
+	// MaxReplicas is the largest replica count. During a reassignment, it includes both old and new replicas.
+	MaxReplicas int64
 }
 
 // Assignment describes the replicas of one partition.
@@ -95,7 +95,8 @@ func topicID(id [16]byte) string {
 func topicFromMetadata(response kmsg.MetadataResponseTopic) Topic {
 	topic := Topic{
 		ID: topicID(response.TopicID), Internal: response.IsInternal,
-		Partitions: int64(len(response.Partitions)), Rights: rightsFrom(response.AuthorizedOperations),
+		Partitions:           int64(len(response.Partitions)),
+		AuthorizedOperations: operationsFrom(response.AuthorizedOperations),
 	}
 
 	if response.Topic != nil {
@@ -108,7 +109,7 @@ func topicFromMetadata(response kmsg.MetadataResponseTopic) Topic {
 			topic.ReplicationFactor = replicas
 		}
 
-		topic.MostReplicas = max(topic.MostReplicas, replicas)
+		topic.MaxReplicas = max(topic.MaxReplicas, replicas)
 		topic.Assignments = append(topic.Assignments, Assignment{
 			Partition: int64(partition.Partition), Leader: int64(partition.Leader),
 			Replicas: brokerIDs(partition.Replicas), InSync: brokerIDs(partition.ISR),

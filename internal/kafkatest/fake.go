@@ -36,8 +36,8 @@ type FakeOptions struct {
 	Config map[string]string
 	// Shown contains broker settings that are reported but have no effect.
 	Shown map[string]string
-	// Rights enables authorization. Every client has exactly these permissions.
-	Rights []Right
+	// Permissions enables authorization. Every client has exactly these permissions.
+	Permissions []Permission
 	// Users maps super users to their passwords for PLAIN and SCRAM-SHA-512.
 	Users map[string]string
 	// BareCreations omits the settings from CreateTopics responses, as Kafka did before 2.4.
@@ -108,7 +108,7 @@ func NewFake(options FakeOptions) (*Fake, error) {
 	wire.complete = func(request kmsg.Request, response kmsg.Response) bool {
 		completed := !options.BareCreations && f.completeCreate(request, response)
 		shown := completeDescribe(options.Shown, request, response)
-		return f.addWords(response) || f.completeDisks(response) || completed || shown
+		return f.addMessage(response) || f.completeDisks(response) || completed || shown
 	}
 
 	// Control functions for a specific request run first, so those that respond must record the request themselves.
@@ -137,8 +137,8 @@ func (o FakeOptions) kfakeOptions(wire *wire) ([]kfake.Opt, error) {
 		opts = append(opts, kfake.BrokerConfigs(o.Config))
 	}
 
-	if o.Rights != nil {
-		acls, err := aclsOf(o.Rights)
+	if o.Permissions != nil {
+		acls, err := aclsOf(o.Permissions)
 		if err != nil {
 			return nil, err
 		}
@@ -182,35 +182,35 @@ func (o FakeOptions) topicSettings() map[string]FakeSetting {
 	return settings
 }
 
-// Right allows one Kafka operation on a topic, on all topics ("*"), or on the cluster ("").
-type Right struct {
+// Permission allows one Kafka operation on a topic, on all topics ("*"), or on the cluster ("").
+type Permission struct {
 	Operation string
 	Topic     string
 }
 
-// RightsOn allows several operations on one topic.
-func RightsOn(topic string, operations ...string) []Right {
-	var rights []Right
+// PermissionsOn allows several operations on one topic.
+func PermissionsOn(topic string, operations ...string) []Permission {
+	var permissions []Permission
 	for _, operation := range operations {
-		rights = append(rights, Right{Operation: operation, Topic: topic})
+		permissions = append(permissions, Permission{Operation: operation, Topic: topic})
 	}
-	return rights
+	return permissions
 }
 
-func aclsOf(rights []Right) ([]kfake.ACL, error) {
+func aclsOf(permissions []Permission) ([]kfake.ACL, error) {
 	var acls []kfake.ACL
-	for _, right := range rights {
-		operation, err := kmsg.ParseACLOperation(right.Operation)
+	for _, permission := range permissions {
+		operation, err := kmsg.ParseACLOperation(permission.Operation)
 		if err != nil {
-			return nil, fmt.Errorf("%q is not an ACL operation: %w", right.Operation, err)
+			return nil, fmt.Errorf("%q is not an ACL operation: %w", permission.Operation, err)
 		}
 
 		acl := kfake.ACL{
-			Resource: kmsg.ACLResourceTypeTopic, Name: right.Topic, Pattern: kmsg.ACLResourcePatternTypeLiteral,
+			Resource: kmsg.ACLResourceTypeTopic, Name: permission.Topic, Pattern: kmsg.ACLResourcePatternTypeLiteral,
 			Operation: operation, Allow: true,
 		}
 
-		if right.Topic == "" {
+		if permission.Topic == "" {
 			acl.Resource, acl.Name = kmsg.ACLResourceTypeCluster, "kafka-cluster"
 		}
 		acls = append(acls, acl)

@@ -77,7 +77,7 @@ func (f *Fake) describeConfigs(request kmsg.Request) (kmsg.Response, error, bool
 
 // configTypes maps our types to Kafka's.
 var configTypes = map[topicconfig.Type]kmsg.ConfigType{
-	topicconfig.Text: kmsg.ConfigTypeString, topicconfig.List: kmsg.ConfigTypeList,
+	topicconfig.String: kmsg.ConfigTypeString, topicconfig.List: kmsg.ConfigTypeList,
 	topicconfig.Bool: kmsg.ConfigTypeBoolean, topicconfig.Int: kmsg.ConfigTypeInt,
 	topicconfig.Long: kmsg.ConfigTypeLong, topicconfig.Double: kmsg.ConfigTypeDouble,
 }

@@ -31,10 +31,10 @@ func (f *Fake) HideDisks(broker int32) {
 
 // completeDisks puts the sizes into an answer.
 func (f *Fake) completeDisks(response kmsg.Response) bool {
-	answer, ok := response.(*kmsg.DescribeLogDirsResponse)
+	described, ok := response.(*kmsg.DescribeLogDirsResponse)
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if !ok || f.disks == nil || answer.ErrorCode != 0 {
+	if !ok || f.disks == nil || described.ErrorCode != 0 {
 		return false
 	}
 	dir := kmsg.NewDescribeLogDirsResponseDir()
@@ -46,6 +46,6 @@ func (f *Fake) completeDisks(response kmsg.Response) bool {
 		topic.Topic, topic.Partitions = name, append(topic.Partitions, partition)
 		dir.Topics = append(dir.Topics, topic)
 	}
-	answer.Dirs = []kmsg.DescribeLogDirsResponseDir{dir}
+	described.Dirs = []kmsg.DescribeLogDirsResponseDir{dir}
 	return true
 }

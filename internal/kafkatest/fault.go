@@ -21,8 +21,8 @@ type Fault struct {
 	Code string
 	// Message is the error message for this code from now on. Only responses to topic changes include it.
 	Message string
-	// Writes restricts the fault to requests without validate-only, and Probes to those with it.
-	Writes, Probes bool
+	// Writes restricts the fault to requests without validate-only, and ValidateOnly to those with it.
+	Writes, ValidateOnly bool
 	// Skip is the number of matching requests that succeed before the first failure.
 	Skip int
 	// Times is the number of failures. With 0, requests fail until the fault is removed.
@@ -63,7 +63,7 @@ func (fault Fault) when() func(kmsg.Request) bool {
 	var last kmsg.Request
 	seen := 0
 	return func(request kmsg.Request) bool {
-		if !picks(request, fault.Writes, fault.Probes) {
+		if !matchesMode(request, fault.Writes, fault.ValidateOnly) {
 			return false
 		}
 		if request != last {
@@ -74,9 +74,9 @@ func (fault Fault) when() func(kmsg.Request) bool {
 	}
 }
 
-// picks reports whether a request passes the Writes and Probes filters.
-func picks(request kmsg.Request, writes, probes bool) bool {
-	return !writes && !probes || validateOnly(request) == probes
+// matchesMode reports whether a request passes the Writes and ValidateOnly filters.
+func matchesMode(request kmsg.Request, writes, validations bool) bool {
+	return !writes && !validations || validateOnly(request) == validations
 }
 
 // maxErrorCode is an upper bound for Kafka's error codes, which are not contiguous.
@@ -106,8 +106,8 @@ func errorNamed(tb testing.TB, name string) *kerr.Error {
 	return nil
 }
 
-// addWords adds the configured error messages to a response, because kfake sends none.
-func (f *Fake) addWords(response kmsg.Response) (changed bool) {
+// addMessage adds the configured error messages to a response, because kfake sends none.
+func (f *Fake) addMessage(response kmsg.Response) (changed bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	say := func(code int16, words **string) {

@@ -58,19 +58,19 @@ func (c *RealClient) Create(ctx context.Context, topic RealTopic) error {
 	return c.create(ctx, topic, false)
 }
 
-// ProbeCreate is the validate-only form of Create.
-func (c *RealClient) ProbeCreate(ctx context.Context, topic RealTopic) error {
+// ValidateCreate is the validate-only form of Create.
+func (c *RealClient) ValidateCreate(ctx context.Context, topic RealTopic) error {
 	return c.create(ctx, topic, true)
 }
 
-func (c *RealClient) create(ctx context.Context, topic RealTopic, probe bool) error {
+func (c *RealClient) create(ctx context.Context, topic RealTopic, isValidation bool) error {
 	settings := map[string]*string{}
 	for key, value := range topic.Settings {
 		settings[key] = &value
 	}
 
 	send := c.admin.CreateTopics
-	if probe {
+	if isValidation {
 		send = c.admin.ValidateCreateTopics
 	}
 
@@ -187,8 +187,8 @@ func (c *RealClient) Replicas(ctx context.Context, topic string) ([]RealPartitio
 	return partitions, topics[topic].Err
 }
 
-// BeginMove starts to reassign a topic's first partition to a broker, throttled so that it never finishes.
-func (c *RealClient) BeginMove(ctx context.Context, topic string, to int32) error {
+// BeginReassignment starts to reassign a topic's first partition to a broker, throttled so that it never finishes.
+func (c *RealClient) BeginReassignment(ctx context.Context, topic string, to int32) error {
 	if err := c.throttle(ctx, kadm.SetConfig); err != nil {
 		return err
 	}
@@ -206,8 +206,8 @@ func (c *RealClient) BeginMove(ctx context.Context, topic string, to int32) erro
 	return err
 }
 
-// CancelMove cancels the reassignment that BeginMove started.
-func (c *RealClient) CancelMove(ctx context.Context, topic string) error {
+// CancelReassignment cancels the reassignment that BeginMove started.
+func (c *RealClient) CancelReassignment(ctx context.Context, topic string) error {
 	cancel := kadm.AlterPartitionAssignmentsReq{topic: {0: nil}}
 	if _, err := c.admin.AlterPartitionAssignments(ctx, cancel); err != nil {
 		return err

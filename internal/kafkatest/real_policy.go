@@ -51,9 +51,9 @@ func (r *Real) Settle(tb testing.TB) {
 	r.callControl(tb, "/settled", "")
 }
 
-// JudgePartitions returns the policy's reason for rejecting a partition count, or "". Kafka itself consults no policy
+// CheckPartitions returns the policy's reason for rejecting a partition count, or "". Kafka itself consults no policy
 // when partitions are added.
-func (r *Real) JudgePartitions(tb testing.TB, topic string, partitions int64) (rejection string) {
+func (r *Real) CheckPartitions(tb testing.TB, topic string, partitions int64) (rejection string) {
 	tb.Helper()
 	return string(r.callControl(tb, "/judge", fmt.Sprintf("%s %d", topic, partitions)))
 }

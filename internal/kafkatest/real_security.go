@@ -208,8 +208,8 @@ func (r *Real) AddScramUsers(tb testing.TB) {
 // ClientAs returns a client that authenticates with SCRAM-SHA-512 and is closed when the test ends.
 func (s *RealSecurity) ClientAs(tb testing.TB, user, password string) *RealClient {
 	tb.Helper()
-	login := scram.Auth{User: user, Pass: password}.AsSha512Mechanism()
-	client := newClient(tb, []string{s.Address(ListenerSASL)}, kgo.SASL(login), kgo.RecordRetries(2))
+	mechanism := scram.Auth{User: user, Pass: password}.AsSha512Mechanism()
+	client := newClient(tb, []string{s.Address(ListenerSASL)}, kgo.SASL(mechanism), kgo.RecordRetries(2))
 	return &RealClient{admin: kadm.NewClient(client), kafka: client}
 }
 

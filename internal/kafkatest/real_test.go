@@ -50,7 +50,7 @@ func TestRealPolicy(t *testing.T) {
 		partitions  int64 // 0 alters an existing topic
 		settings    string
 		limit       int64
-		refusal     string
+		rejection   string
 	}{
 		{"one byte too much", "a", 3, "", 3*partition - 1, "the total would be 5020581888 bytes, limit 5020581887"},
 		{"exactly the limit", "a", 3, "", 3 * partition, ""},
@@ -69,7 +69,7 @@ func TestRealPolicy(t *testing.T) {
 			topic := RealTopic{Name: step.topic, Partitions: step.partitions, Settings: pairs(step.settings)}
 			err = client.Create(t.Context(), topic)
 		}
-		if (err != nil) != (step.refusal != "") || err != nil && !strings.Contains(err.Error(), step.refusal) {
+		if (err != nil) != (step.rejection != "") || err != nil && !strings.Contains(err.Error(), step.rejection) {
 			t.Errorf("%s: %v", step.what, err)
 		}
 	}
@@ -164,7 +164,7 @@ func TestRealSettings_Limits(t *testing.T) {
 			values = []string{"-0.01", "0", ".5", "5e-1", "1", "1.01", "half", ""}
 		case topicconfig.Bool:
 			values = []string{"true", "False", " TRUE ", "yes", "0", ""}
-		case topicconfig.List, topicconfig.Text:
+		case topicconfig.List, topicconfig.String:
 			values = []string{"none", "0:1", "0:1, 1:2", "0", "*", "*,0:1"}
 			for _, word := range limits.OneOf {
 				values = append(values, word, strings.ToUpper(word), " "+word+" ")
@@ -180,7 +180,7 @@ func TestRealSettings_Limits(t *testing.T) {
 
 			offline := topicconfig.Settings{spec.Key: value}.Validate()
 			topic := RealTopic{Name: "t", Settings: map[string]string{spec.Key: value}}
-			broker := client.ProbeCreate(t.Context(), topic)
+			broker := client.ValidateCreate(t.Context(), topic)
 			if (len(offline) > 0) != (broker != nil) {
 				t.Errorf("%s = %q: offline %v, the broker: %v", spec.Key, value, offline, broker)
 			}
@@ -196,7 +196,7 @@ func TestRealNames(t *testing.T) {
 		"A", "-x", "stock_levels.v1",
 	} {
 		offline := topicconfig.CheckName(name) != nil
-		if broker := client.ProbeCreate(t.Context(), RealTopic{Name: name}); offline != (broker != nil) {
+		if broker := client.ValidateCreate(t.Context(), RealTopic{Name: name}); offline != (broker != nil) {
 			t.Errorf("%q: refused offline: %v, the broker: %v", name, offline, broker)
 		}
 	}

@@ -37,9 +37,9 @@ type Disturbance struct {
 	Request string
 	// Topic, if set, restricts the fault to requests that name this topic.
 	Topic string
-	// Probes restricts the fault to validate-only requests, and Writes to all others.
-	Writes, Probes bool
-	How            How
+	// ValidateOnly restricts the fault to validate-only requests, and Writes to all others.
+	Writes, ValidateOnly bool
+	How                  How
 	// By is the duration of a Delay.
 	By time.Duration
 	// Skip is the number of matching requests to let through first.
@@ -95,7 +95,7 @@ func (w *wire) faultFor(frame []byte) *disturbance {
 			continue
 		}
 
-		if request := parse(frame); request != nil && !picks(request, d.Writes, d.Probes) {
+		if request := parse(frame); request != nil && !matchesMode(request, d.Writes, d.ValidateOnly) {
 			continue
 		}
 

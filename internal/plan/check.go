@@ -70,7 +70,7 @@ func (c *Cluster) loadOf(topic *Topic) topicconfig.Load {
 
 // explainUnlisted adds to errors why tiered storage settings that were removed from config still apply.
 func explainUnlisted(problems []problem.Problem, change Change, after State) []problem.Problem {
-	if _, listed := change.After.Settings[topicconfig.RemoteStorageEnable]; listed || !after.Own.IsTiered() {
+	if _, listed := change.After.Settings[topicconfig.RemoteStorageEnable]; listed || !after.Overrides.IsTiered() {
 		return problems
 	}
 
@@ -125,7 +125,7 @@ func checkMinInSyncReplicas(c *Cluster, change Change) []problem.Problem {
 
 	after, replicas := c.Result(change), change.After.ReplicationFactor
 	minimum, err := after.Settings.Integer(key)
-	_, isOverride := after.Own[key]
+	_, isOverride := after.Overrides[key]
 	if err != nil || replicas == 0 || minimum <= replicas || !isOverride && c.Tiering.Version.AtLeast(3, 7) {
 		return nil
 	}
@@ -167,9 +167,10 @@ func checkService(c *Cluster, change Change) []problem.Problem {
 
 	var problems []problem.Problem
 	name := change.After.Name
-	if change.Before == nil && len(name) > rules.MaxName {
+	if change.Before == nil && len(name) > rules.MaxNameLength {
 		problems = append(problems, problem.Warnf("name", "Topic name is too long for this platform",
-			"Topic name %q has %d characters, but %s allows at most %d.", name, len(name), service, rules.MaxName))
+			"Topic name %q has %d characters, but %s allows at most %d.",
+			name, len(name), service, rules.MaxNameLength))
 	}
 
 	factor, fixed := change.After.ReplicationFactor, rules.ReplicationFactor

@@ -16,7 +16,8 @@ import (
 )
 
 func changeOf(c *plan.Cluster, name string, partitions int64, after string) plan.Change {
-	return c.Diff(c.Held(name, func(string) bool { return true }), topicConfig(name, partitions, 2, settingsOf(after)))
+	return c.Diff(c.ExistingTopic(name, func(string) bool { return true }),
+		topicConfig(name, partitions, 2, settingsOf(after)))
 }
 
 func lossOf(before, after string) plan.Loss {
@@ -122,6 +123,7 @@ func TestMessages_InternalTopics(t *testing.T) {
 		}
 	}
 
-	tiers := plan.Tiers{Settings: topicconfig.Change{Set: settingsOf(tiered)}}
-	kafkatest.Messages(t, "Internal topics", append(all, c.CheckTiers(metadata, c.Topics[metadata], nil, tiers)...))
+	tiers := plan.TieredStorageChange{Settings: topicconfig.Change{Set: settingsOf(tiered)}}
+	kafkatest.Messages(t, "Internal topics", append(all,
+		c.CheckTieredStorage(metadata, c.Topics[metadata], nil, tiers)...))
 }

@@ -114,7 +114,7 @@ func (l Loss) warnDeletion(e Evidence) []problem.Problem {
 func (l Loss) describeCauses() string {
 	var causes []string
 	for _, key := range l.causes {
-		_, isOverride := l.after.Own[key]
+		_, isOverride := l.after.Overrides[key]
 		causes = append(causes, l.after.Settings.Explain(key, isOverride))
 	}
 	return strings.Join(causes, " and ")

@@ -128,9 +128,9 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 			stored.Partitions = map[int32]int64{0: tt.bytes, 1: 0}
 		}
 
-		held, planned := topicConfig("t", 1, 2, settingsOf(tt.before)), topicConfig("t", 1, 2, settingsOf(tt.after))
+		prior, planned := topicConfig("t", 1, 2, settingsOf(tt.before)), topicConfig("t", 1, 2, settingsOf(tt.after))
 		got := ""
-		if loss, loses := c.Loss("t", c.Result(c.Diff(&held, planned))); loses {
+		if loss, loses := c.Loss("t", c.Result(c.Diff(&prior, planned))); loses {
 			for _, found := range loss.Warn(plan.Evidence{Stored: stored, Offsets: tt.offsets}) {
 				got += strings.Join(strings.Fields(found.Detail), " ")
 			}

@@ -42,11 +42,11 @@ func TestMessages_Plans(t *testing.T) {
 		one(c.Check(c.Diff(before, after)))
 	}
 
-	held := topicConfig("orders", 3, 2, live["orders"])
+	prior := topicConfig("orders", 3, 2, live["orders"])
 	check("kafka", nil, topicConfig("__consumer_offsets", 1, 1, none))
-	check("kafka", &held, topicConfig("orders", 2, 2, held.Settings))
-	check("kafka", &held, topicConfig("orders", 4, 2, held.Settings))
-	check("kafka", &held, topicConfig("orders", 3, 4, held.Settings))
+	check("kafka", &prior, topicConfig("orders", 2, 2, prior.Settings))
+	check("kafka", &prior, topicConfig("orders", 4, 2, prior.Settings))
+	check("kafka", &prior, topicConfig("orders", 3, 4, prior.Settings))
 	check("kafka", nil, topicConfig("new", 1, 1, topicconfig.Settings{"retention.byte": "1"}))
 	check("kafka", nil, topicConfig("new", 1, 1, topicconfig.Settings{"log.retention.hours": "72"}))
 	check("kafka", nil, topicConfig("new", 1, 1, topicconfig.Settings{"message.format.version": "3.0-IV1"}))
@@ -102,10 +102,10 @@ func TestMessages_Plans(t *testing.T) {
 	loses("orders", "retention.ms=86400000", 0)
 	loses("orders", "cleanup.policy=compact,delete retention.ms=86400000", 0)
 	one(plan.Change{After: plan.Topic{Name: "orders", Unknown: map[string]bool{"config": true}}}.WarnUnknownLoss())
-	one(c.Diff(&held, topicConfig("orders", 3, 2, none)).RejectRemovals())
+	one(c.Diff(&prior, topicConfig("orders", 3, 2, none)).RejectRemovals())
 	loses("tiered", "remote.storage.enable=false", 500)
 	c.Platform = reservation.EventStreams
-	one(c.CheckTiers("orders", c.Topics["orders"], nil, plan.Tiers{}))
+	one(c.CheckTieredStorage("orders", c.Topics["orders"], nil, plan.TieredStorageChange{}))
 
 	kafkatest.Messages(t, "Plans", all)
 }

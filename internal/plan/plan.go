@@ -24,8 +24,8 @@ import (
 // Cluster is the immutable snapshot that changes are planned against.
 type Cluster struct {
 	Platform reservation.Platform
-	// Login is used to explain how to grant a missing permission.
-	Login problem.Login
+	// Principal is used to explain how to grant a missing permission.
+	Principal problem.Principal
 	// Topics are the existing topics, by name.
 	Topics map[string]State
 	// NewTopic has the cluster's defaults for new topics. A count of 0 is unknown.
@@ -43,11 +43,11 @@ type Cluster struct {
 // State is a topic in the cluster, before or after a change.
 type State struct {
 	Partitions, ReplicationFactor int64
-	// Settings is the effective configuration. The second map has only the topic-level overrides.
-	Settings, Own topicconfig.Settings
-	Internal      bool
-	// MostReplicas is the highest replica count of any partition. It is higher during a reassignment.
-	MostReplicas int64
+	// Settings is the effective configuration, and Overrides the part of it that is set on the topic.
+	Settings, Overrides topicconfig.Settings
+	Internal            bool
+	// MaxReplicas is the highest replica count of any partition. It is higher during a reassignment.
+	MaxReplicas int64
 	// Assignments are the brokers of each existing partition.
 	Assignments [][]int64
 }
@@ -157,10 +157,10 @@ func (c Change) changesReplicas() bool {
 	return c.Before == nil || c.Before.ReplicationFactor != 0 && c.After.ReplicationFactor != c.Before.ReplicationFactor
 }
 
-// Held returns an existing topic as it would appear in the Terraform state, with only the managed overrides.
-func (c *Cluster) Held(name string, managed func(key string) bool) *Topic {
+// ExistingTopic returns an existing topic as it would appear in the Terraform state, with only the managed overrides.
+func (c *Cluster) ExistingTopic(name string, managed func(key string) bool) *Topic {
 	live := c.Topics[name]
-	isOverride := maps.Clone(live.Own)
+	isOverride := maps.Clone(live.Overrides)
 	maps.DeleteFunc(isOverride, func(key, _ string) bool { return !managed(key) })
 	return &Topic{
 		Name: name, Partitions: live.Partitions, ReplicationFactor: live.ReplicationFactor,
@@ -181,9 +181,9 @@ func (c *Cluster) Result(change Change) State {
 
 // With returns a topic after a config change. Removed overrides revert to the cluster's defaults.
 func (c *Cluster) With(state State, change topicconfig.Change) State {
-	state.Settings, state.Own = change.Set.Over(state.Settings), change.Set.Over(state.Own)
+	state.Settings, state.Overrides = change.Set.Over(state.Settings), change.Set.Over(state.Overrides)
 	for _, key := range change.Remove {
-		delete(state.Own, key)
+		delete(state.Overrides, key)
 		delete(state.Settings, key)
 		if value, ok := c.NewTopic.Settings[key]; ok {
 			state.Settings[key] = value
@@ -215,7 +215,8 @@ func (c *Cluster) Reserve(topic State) (reservation.Reservation, error) {
 // FitRetention returns the setting that limits a topic's size on the brokers, and its largest value that fits and that
 // the platform accepts. For a tiered topic that is the local limit, because a lower total deletes remote data.
 func (c *Cluster) FitRetention(topic State, fits func(key string, bytes int64) bool) (string, int64, bool) {
-	if rules, err := retention.ReadRules(topic.Settings); err == nil && rules.Tiered && c.Platform.Tiers() {
+	if rules, err := retention.ReadRules(topic.Settings); err == nil && rules.Tiered &&
+		c.Platform.SupportsTieredStorage() {
 		topic.Settings = topicconfig.Settings{topicconfig.LocalRetentionBytes: "0"}.Over(topic.Settings)
 	}
 

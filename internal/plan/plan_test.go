@@ -28,12 +28,12 @@ func cluster(topics map[string]topicconfig.Settings) *plan.Cluster {
 		Tiering:  topicconfig.Tiering{Version: topicconfig.Version{Major: 4, Minor: 4}, System: topicconfig.SupportOn},
 	}
 
-	for name, own := range topics {
+	for name, overrides := range topics {
 		c.Topics[name] = plan.State{
 			Partitions:        3,
 			ReplicationFactor: 2,
-			Own:               own,
-			Settings:          own.Over(topicconfig.KafkaDefaults()),
+			Overrides:         overrides,
+			Settings:          overrides.Over(topicconfig.KafkaDefaults()),
 		}
 	}
 
@@ -233,9 +233,9 @@ func TestCheck_MSKDisablePolicy(t *testing.T) {
 func TestCheck_InSyncReplicas(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {
-		own, inherited string // min.insync.replicas of a topic with two replicas
-		minor          int    // of Kafka 3
-		warns          bool
+		overrides, inherited string // min.insync.replicas of a topic with two replicas
+		minor                int    // of Kafka 3
+		warns                bool
 	}{
 		{"3", "1", 9, true}, {"2", "3", 6, false}, {"", "3", 6, true}, {"", "3", 7, false},
 	} {
@@ -243,8 +243,8 @@ func TestCheck_InSyncReplicas(t *testing.T) {
 		c.Tiering.Version = topicconfig.Version{Major: 3, Minor: test.minor}
 		c.NewTopic.Settings = topicconfig.Settings{"min.insync.replicas": test.inherited}.Over(c.NewTopic.Settings)
 		settings := topicconfig.Settings{}
-		if test.own != "" {
-			settings["min.insync.replicas"] = test.own
+		if test.overrides != "" {
+			settings["min.insync.replicas"] = test.overrides
 		}
 		if problems := c.Check(c.Diff(nil, topicConfig("new", 1, 2, settings))); len(problems) > 0 != test.warns {
 			t.Errorf("%+v: %+v", test, problems)

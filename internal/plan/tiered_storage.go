@@ -15,8 +15,8 @@ import (
 // A topic resource and a tiered storage resource can manage the same topic. Terraform plans them in separate calls. The
 // topic comes first only if the other resource refers to it; otherwise they are applied in any order.
 
-// Tiers is the change that the tiered storage resource plans for a topic.
-type Tiers struct {
+// TieredStorageChange is the change that the tiered storage resource plans for a topic.
+type TieredStorageChange struct {
 	// Settings is the config change to send.
 	Settings topicconfig.Change
 	// Unknown are the settings whose values are not known yet.
@@ -25,16 +25,16 @@ type Tiers struct {
 	MayDeleteRemote bool
 }
 
-// DiffTiers returns the change from a topic's prior tiered storage settings to the configured ones.
-func (c *Cluster) DiffTiers(
+// DiffTieredStorage returns the change from a topic's prior tiered storage settings to the configured ones.
+func (c *Cluster) DiffTieredStorage(
 	live State,
 	prior, configured topicconfig.Settings,
 	unknown map[string]bool,
 	mayDeleteRemote bool,
-) Tiers {
+) TieredStorageChange {
 	settings := topicconfig.Diff(prior, configured)
 	settings.Remove = slices.DeleteFunc(settings.Remove, func(key string) bool { return unknown[key] })
-	return Tiers{
+	return TieredStorageChange{
 		Settings:        c.withConsent(live, settings, mayDeleteRemote),
 		Unknown:         unknown,
 		MayDeleteRemote: mayDeleteRemote,
@@ -44,7 +44,7 @@ func (c *Cluster) DiffTiers(
 // States returns the states that a topic can pass through during an apply: with either resource's change, or with both.
 // Each resource counts the largest state that includes its own change. topic and tiers are nil if their resource is
 // unchanged or has not been planned yet.
-func (c *Cluster) States(name string, topic *Change, tiers *Tiers) (withTopic, withTiers []State) {
+func (c *Cluster) States(name string, topic *Change, tiers *TieredStorageChange) (withTopic, withTiers []State) {
 	if live, ok := c.Topics[name]; ok && tiers != nil {
 		withTiers = append(withTiers, c.With(live, tiers.Settings))
 	}
@@ -61,10 +61,13 @@ func (c *Cluster) States(name string, topic *Change, tiers *Tiers) (withTopic, w
 	return withTopic, withTiers
 }
 
-// CheckTiers validates the tiered storage resource's change against the planned topic, or against the existing one if
+// CheckTieredStorage validates the tiered storage resource's change against the planned topic, or against the existing
+// one if
 // topic is nil.
-func (c *Cluster) CheckTiers(name string, live State, topic *Change, tiers Tiers) []problem.Problem {
-	if !c.Platform.Tiers() {
+func (c *Cluster) CheckTieredStorage(name string, live State, topic *Change,
+	tiers TieredStorageChange,
+) []problem.Problem {
+	if !c.Platform.SupportsTieredStorage() {
 		return []problem.Problem{problem.Errorf("topic", "Platform does not support tiered storage settings",
 			"Topic %q cannot have tiered storage settings on platform %q. Remove this resource.", name, c.Platform)}
 	}
@@ -89,13 +92,13 @@ func (c *Cluster) CheckTiers(name string, live State, topic *Change, tiers Tiers
 // checkTiering completes a change with the topic's states and the cluster's properties, and validates it.
 func (c *Cluster) checkTiering(change topicconfig.TieredChange, before, after State) []problem.Problem {
 	change.Before, change.After = before.Settings, after.Settings
-	change.Overridden = keysOf(topicconfig.Change{Set: after.Own})
-	change.OverriddenBefore = keysOf(topicconfig.Change{Set: before.Own})
+	change.Overridden = keysOf(topicconfig.Change{Set: after.Overrides})
+	change.OverriddenBefore = keysOf(topicconfig.Change{Set: before.Overrides})
 
 	// The other value, "None", is the default of tiered clusters (MSK Developer Guide, default configuration).
-	change.WasDisabled = before.Own[topicconfig.MSKDisablePolicy] == "Delete"
+	change.WasDisabled = before.Overrides[topicconfig.MSKDisablePolicy] == "Delete"
 	tiering := c.Tiering
-	tiering.Login, tiering.MSK = c.Login, c.Platform == reservation.MSK
+	tiering.Principal, tiering.MSK = c.Principal, c.Platform == reservation.MSK
 	tiering.Service, _ = serviceRules(c.Platform)
 	return append(checkInternalTiering(c, change, after), tiering.Check(change)...)
 }
@@ -141,7 +144,7 @@ func (c Change) leavesTiered() bool {
 func (c *Cluster) withConsent(live State, change topicconfig.Change, mayDeleteRemote bool) topicconfig.Change {
 	enable := change.Set[topicconfig.RemoteStorageEnable]
 	if topicconfig.Equal(topicconfig.RemoteStorageEnable, enable, "true") {
-		_, current := live.Own[topicconfig.RemoteLogDeleteOnDisable]
+		_, current := live.Overrides[topicconfig.RemoteLogDeleteOnDisable]
 		if _, isSet := change.Set[topicconfig.RemoteLogDeleteOnDisable]; current && !isSet {
 			change.Remove = append(change.Remove, topicconfig.RemoteLogDeleteOnDisable)
 		}

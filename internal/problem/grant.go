@@ -9,26 +9,26 @@ import (
 	"strings"
 )
 
-// Login describes the provider's principal and how it gets permissions.
-type Login struct {
+// Principal describes the provider's principal and how it gets permissions.
+type Principal struct {
 	// User is the principal's name, or empty if the provider cannot determine it.
 	User string
-	// Grants is the system that authorizes the principal.
-	Grants Grants
+	// System is the system that authorizes the principal.
+	System AuthorizationSystem
 	// Serverless is set for Amazon MSK Serverless, where some IAM actions have no effect.
 	Serverless bool
 	// TopicPrefix is the configured prefix of the user's topics, if any.
 	TopicPrefix string
 }
 
-// Grants is an authorization system.
-type Grants int
+// AuthorizationSystem is an authorization system.
+type AuthorizationSystem int
 
 // The authorization systems.
 const (
-	ACLs     Grants = iota
-	IAM             // ACLs do not apply to AWS IAM identities (MSK Developer Guide, IAM access control)
-	IBMRoles        // IBM Cloud roles (Event Streams, managing access)
+	ACLs     AuthorizationSystem = iota
+	IAM                          // ACLs do not apply to AWS IAM identities (MSK Developer Guide, IAM access control)
+	IBMRoles                     // IBM Cloud roles (Event Streams, managing access)
 )
 
 // Cluster stands for the cluster resource in place of a topic name.
@@ -36,8 +36,8 @@ const Cluster = ""
 
 // Grant returns instructions for allowing operations on a topic or on the [Cluster]. Operations are named as in
 // kafka-acls.sh. A trailing wildcard, as in "payments.*", denotes a prefix.
-func (l Login) Grant(topic string, operations ...string) string {
-	switch l.Grants {
+func (l Principal) Grant(topic string, operations ...string) string {
+	switch l.System {
 	case IAM:
 		return l.grantActions(topic, operations)
 	case IBMRoles:
@@ -73,7 +73,7 @@ func quoted(word string) string {
 
 // grantActions names the IAM actions that correspond to the operations (Service Authorization Reference, Apache Kafka
 // APIs for Amazon MSK clusters).
-func (l Login) grantActions(topic string, operations []string) string {
+func (l Principal) grantActions(topic string, operations []string) string {
 	kind, of := "Topic", fmt.Sprintf("the topic %q", topic)
 	if topic == Cluster {
 		kind, of = "Cluster", "the cluster"
@@ -112,7 +112,7 @@ func iamAction(operation, resourceType string) string {
 }
 
 // grantRole names the IBM Cloud role that includes the operations.
-func (l Login) grantRole(topic string, operations []string) string {
+func (l Principal) grantRole(topic string, operations []string) string {
 	role := "Reader"
 	for _, operation := range operations {
 		if !strings.HasPrefix(operation, "Describe") {

@@ -13,19 +13,19 @@ import (
 func TestGrant_MatchesAuthorizationSystem(t *testing.T) {
 	t.Parallel()
 	const acls = "kafka-acls.sh --add --allow-principal "
-	iam, ibm := problem.Login{Grants: problem.IAM}, problem.Login{Grants: problem.IBMRoles}
-	serverless := problem.Login{Grants: problem.IAM, Serverless: true}
+	iam, ibm := problem.Principal{System: problem.IAM}, problem.Principal{System: problem.IBMRoles}
+	serverless := problem.Principal{System: problem.IAM, Serverless: true}
 
 	for _, test := range []struct {
-		login      problem.Login
+		principal  problem.Principal
 		topic      string
 		operations []string
 		want       string
 	}{
-		{problem.Login{}, problem.Cluster, []string{"Describe"}, acls + "User:NAME --operation Describe --cluster"},
-		{problem.Login{User: "o'k"}, "*", []string{"Alter"}, acls + `'User:o'\''k' --operation Alter --topic '*'`},
+		{problem.Principal{}, problem.Cluster, []string{"Describe"}, acls + "User:NAME --operation Describe --cluster"},
+		{problem.Principal{User: "o'k"}, "*", []string{"Alter"}, acls + `'User:o'\''k' --operation Alter --topic '*'`},
 		{
-			problem.Login{User: "pay", TopicPrefix: "pay."},
+			problem.Principal{User: "pay", TopicPrefix: "pay."},
 			"pay.booked",
 			[]string{"Describe", "DescribeConfigs"},
 			acls + "User:pay --operation Describe --operation DescribeConfigs --topic 'pay.' " +
@@ -43,8 +43,8 @@ func TestGrant_MatchesAuthorizationSystem(t *testing.T) {
 		{ibm, "orders", []string{"Create"}, `the role Manager for the resource topic "orders"`},
 		{ibm, "*", []string{"Describe", "DescribeConfigs"}, "the role Reader"},
 	} {
-		if got := test.login.Grant(test.topic, test.operations...); !strings.Contains(got, test.want) {
-			t.Errorf("%+v: %q does not say %q", test.login, got, test.want)
+		if got := test.principal.Grant(test.topic, test.operations...); !strings.Contains(got, test.want) {
+			t.Errorf("%+v: %q does not say %q", test.principal, got, test.want)
 		}
 	}
 }

@@ -21,7 +21,7 @@ func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capa
 	defaults := snapshot.Defaults.Settings.Over(settings.Platform.Defaults())
 	c := &cluster{snapshot: snapshot, Cluster: plan.Cluster{
 		Platform:    settings.Platform,
-		Login:       settings.Login(),
+		Principal:   settings.Principal(),
 		TopicPrefix: settings.TopicPrefix,
 		Topics:      make(map[string]plan.State, len(snapshot.Topics)),
 		NewTopic: plan.State{
@@ -44,7 +44,7 @@ func newCluster(settings providerconfig.Settings, snapshot *kafka.Snapshot, capa
 	pool := topicconfig.Pool[string]{}
 	for name, topic := range snapshot.Topics {
 		state := stateOf(topic, defaults)
-		state.Settings, state.Own = pool.Share(state.Settings), pool.Share(state.Own)
+		state.Settings, state.Overrides = pool.Share(state.Settings), pool.Share(state.Overrides)
 		c.Topics[name] = state
 	}
 	return c
@@ -59,7 +59,7 @@ func stateOf(topic kafka.Topic, defaults topicconfig.Settings) plan.State {
 	return plan.State{
 		Assignments: assignments,
 		Partitions:  topic.Partitions, ReplicationFactor: topic.ReplicationFactor, Internal: topic.Internal,
-		MostReplicas: topic.MostReplicas, Settings: topic.Effective().Over(defaults), Own: topic.Overrides(),
+		MaxReplicas: topic.MaxReplicas, Settings: topic.Effective().Over(defaults), Overrides: topic.Overrides(),
 	}
 }
 

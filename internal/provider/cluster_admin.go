@@ -78,7 +78,7 @@ func (a clusterAdmin) checkAlterPermission(ctx context.Context, c *cluster, titl
 }
 
 func (a clusterAdmin) missingPermission(title, operation string) []problem.Problem {
-	return []problem.Problem{{Title: title, Detail: a.session.settings.Login().Grant(problem.Cluster, operation)}}
+	return []problem.Problem{{Title: title, Detail: a.session.settings.Principal().Grant(problem.Cluster, operation)}}
 }
 
 // requestFailure explains the error of a request that needs the given operation on the cluster. It accepts nil.

@@ -62,10 +62,10 @@ func describeConnection(config kafka.Config) string {
 		text = "without TLS"
 	}
 
-	if login := config.SASL; login != nil {
-		text += ", with SASL " + login.Mechanism.OnTheWire()
-		if login.Username != "" {
-			text += fmt.Sprintf(" as %q", login.Username)
+	if auth := config.SASL; auth != nil {
+		text += ", with SASL " + auth.Mechanism.ProtocolName()
+		if auth.Username != "" {
+			text += fmt.Sprintf(" as %q", auth.Username)
 		}
 	}
 

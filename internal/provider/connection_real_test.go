@@ -72,7 +72,7 @@ func (c secureCluster) provider(listener, more string) string {
 
 // as returns a provider block that authenticates as a user, with additional content.
 func (c secureCluster) as(user, more string) string {
-	return c.provider(kafkatest.ListenerSASL, noTLS+login("plain", user, kafkatest.Password(user))+more)
+	return c.provider(kafkatest.ListenerSASL, noTLS+saslBlock("plain", user, kafkatest.Password(user))+more)
 }
 
 // Nested blocks of the provider configuration.
@@ -89,7 +89,7 @@ func clientTLS(certificate, key string) string {
 	)
 }
 
-func login(mechanism, user, password string) string {
+func saslBlock(mechanism, user, password string) string {
 	return fmt.Sprintf("sasl {\n mechanism = %q\n username = %q\n password = %q\n}\n", mechanism, user, password)
 }
 
@@ -119,17 +119,17 @@ func TestRealConnection_AllAuthenticationMethods(t *testing.T) {
 			"client certificate in the environment", kafkatest.ListenerMutual, "",
 			"KAFKA_CA_CERT=ca.pem KAFKA_CLIENT_CERT=client.pem KAFKA_CLIENT_KEY=client.key",
 		},
-		{"PLAIN", kafkatest.ListenerSASL, noTLS + login("plain", root, password), ""},
-		{"PLAIN over TLS", kafkatest.ListenerSASLTLS, trusted + login("PLAIN", root, password), ""},
-		{"SCRAM-SHA-256", kafkatest.ListenerSASL, noTLS + login("scram-sha-256", root, password), ""},
-		{"SCRAM-SHA-512", kafkatest.ListenerSASLTLS, trusted + login("scram-sha-512", root, password), ""},
+		{"PLAIN", kafkatest.ListenerSASL, noTLS + saslBlock("plain", root, password), ""},
+		{"PLAIN over TLS", kafkatest.ListenerSASLTLS, trusted + saslBlock("PLAIN", root, password), ""},
+		{"SCRAM-SHA-256", kafkatest.ListenerSASL, noTLS + saslBlock("scram-sha-256", root, password), ""},
+		{"SCRAM-SHA-512", kafkatest.ListenerSASLTLS, trusted + saslBlock("scram-sha-512", root, password), ""},
 		{
 			"TLS and SCRAM through a proxy", kafkatest.ListenerPrivate,
-			trusted + login("scram-sha-512", root, password) + fmt.Sprintf("proxy_url = %q", "socks5"+proxyURL), "",
+			trusted + saslBlock("scram-sha-512", root, password) + fmt.Sprintf("proxy_url = %q", "socks5"+proxyURL), "",
 		},
 		{
 			"proxy in the environment", kafkatest.ListenerPrivate,
-			trusted + login("scram-sha-512", root, password), "KAFKASTORAGE_PROXY_URL=socks5h" + proxyURL,
+			trusted + saslBlock("scram-sha-512", root, password), "KAFKASTORAGE_PROXY_URL=socks5h" + proxyURL,
 		},
 		{
 			"SCRAM in the environment", kafkatest.ListenerSASL, noTLS,
@@ -210,7 +210,8 @@ func TestRealConnection_OneErrorNamesTheSetting(t *testing.T) {
 		},
 		{kafkatest.ListenerSASL, noTLS, "Kafka listener requires authentication", "sasl"},
 		{
-			kafkatest.ListenerTLS, trusted + login("plain", "root", wrongSecret), "Kafka listener does not use SASL",
+			kafkatest.ListenerTLS, trusted + saslBlock("plain", "root", wrongSecret),
+			"Kafka listener does not use SASL",
 			"sasl",
 		},
 		{
@@ -218,9 +219,12 @@ func TestRealConnection_OneErrorNamesTheSetting(t *testing.T) {
 				"access_key = \"AK\"\n secret_key = \"" + wrongSecret + "\"\n}\n}",
 			"Unsupported SASL mechanism", "sasl.mechanism",
 		},
-		{kafkatest.ListenerSASL, noTLS + login("plain", "root", wrongSecret), "Kafka authentication failed", "sasl"},
 		{
-			kafkatest.ListenerSASLTLS, trusted + login("scram-sha-512", "root", wrongSecret),
+			kafkatest.ListenerSASL, noTLS + saslBlock("plain", "root", wrongSecret), "Kafka authentication failed",
+			"sasl",
+		},
+		{
+			kafkatest.ListenerSASLTLS, trusted + saslBlock("scram-sha-512", "root", wrongSecret),
 			"Kafka authentication failed", "sasl",
 		},
 		{kafkatest.ListenerSASL, noTLS + oauth(`token = "`+wrongSecret+`"`), "Kafka authentication failed", "sasl"},

@@ -44,14 +44,14 @@ func advertisesElsewhere(t *testing.T, broker string) string {
 		defer func() { _ = server.Close() }()
 
 		go func() { _, _ = io.Copy(server, client) }()
-		answer := make([]byte, 1<<16)
+		response := make([]byte, 1<<16)
 		for {
-			n, err := server.Read(answer)
+			n, err := server.Read(response)
 			if err != nil {
 				return
 			}
 			// Both names have nine characters, so the length fields in the response stay valid.
-			_, _ = client.Write(bytes.ReplaceAll(answer[:n], []byte("127.0.0.1"), []byte("b.invalid")))
+			_, _ = client.Write(bytes.ReplaceAll(response[:n], []byte("127.0.0.1"), []byte("b.invalid")))
 		}
 	})
 }
@@ -70,14 +70,14 @@ func TestConnection_OneErrorNamesTheCause(t *testing.T) {
 	w.Apply(tftest.Success)
 	w.Env["TF_CLI_ARGS_plan"] = "-parallelism=1" // five timeouts would come one after the other
 	const setting = "Provider argument: bootstrap_servers"
-	for _, test := range []struct{ server, title, cure string }{
+	for _, test := range []struct{ server, title, fix string }{
 		{"b.invalid:9092", "Kafka host name cannot be resolved", setting},
 		{closedPort(t), "Connection to Kafka was refused", setting},
 		{kafkatest.Serve(t, ignore), "Connection to Kafka timed out", setting},
 		{advertisesElsewhere(t, fake.Bootstrap()), "Kafka host name cannot be resolved", "advertised.listeners"},
 	} {
 		start := time.Now()
-		w.ExpectError(providerBlock(test.server, `request_timeout = "3s"`)+topics, test.title, test.cure)
+		w.ExpectError(providerBlock(test.server, `request_timeout = "3s"`)+topics, test.title, test.fix)
 		if took := time.Since(start); took > 12*time.Second {
 			t.Errorf("%s: took %s", test.title, took)
 		}
@@ -148,9 +148,10 @@ provider "kafkastorage" {
 	w.Destroy(tftest.Success)
 }
 
-// runLoginExample plans an authentication example with the files and secrets that its comment mentions. No broker
+// runAuthenticationExample plans an authentication example with the files and secrets that its comment mentions. No
+// broker
 // responds, so it only shows that the settings are accepted; other tests authenticate against real clusters.
-func runLoginExample(t *testing.T, text string) {
+func runAuthenticationExample(t *testing.T, text string) {
 	t.Helper()
 	authority, err := kafkatest.NewAuthority("example")
 	if err != nil {

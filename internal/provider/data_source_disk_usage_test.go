@@ -75,7 +75,7 @@ func TestDiskUsage_AgreesAcrossDataSources(t *testing.T) {
 // Only the disk usage data source may fail; the other two work without sizes.
 func TestDiskUsage_WithoutDescribePermission(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Rights: []kafkatest.Right{
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Permissions: []kafkatest.Permission{
 		{Operation: "DescribeConfigs"}, {Operation: "Describe", Topic: "*"}, {Operation: "DescribeConfigs", Topic: "*"},
 	}})
 	fake.CreateTopic(t, "orders", 1, nil)

@@ -161,7 +161,7 @@ func (m *plannedTopicModel) change(c *cluster, name string) (plan.Change, error)
 
 	var before *plan.Topic
 	if _, exists := c.Topics[name]; exists {
-		before = c.Held(name, func(key string) bool { return managesAfterAdoption(key, topic.Settings) })
+		before = c.ExistingTopic(name, func(key string) bool { return managesAfterAdoption(key, topic.Settings) })
 		before.BytesPerSecond = topic.BytesPerSecond // there is no prior rate to compare with
 	}
 

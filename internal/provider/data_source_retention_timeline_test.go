@@ -72,7 +72,7 @@ data "kafkastorage_retention_timeline" "topic" {
 }
 `)
 
-	refused := w.Plan(tftest.Failure)
-	refused.Contains(t, "disk_used_percent           = 80", "disk_used_percent: requires platform")
-	refused.Contains(t, "Topic not found", "pass its planned settings in config")
+	rejected := w.Plan(tftest.Failure)
+	rejected.Contains(t, "disk_used_percent           = 80", "disk_used_percent: requires platform")
+	rejected.Contains(t, "Topic not found", "pass its planned settings in config")
 }

@@ -23,7 +23,7 @@ func (d *topicDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, 
 			"name": schema.StringAttribute{
 				MarkdownDescription: "The topic name. Internal topics are allowed.",
 				Required:            true,
-				Validators:          []validator.String{stringvalidator.LengthBetween(1, topicconfig.MaxName)},
+				Validators:          []validator.String{stringvalidator.LengthBetween(1, topicconfig.MaxNameLength)},
 			},
 			"wait_for":           waitForAttribute(),
 			"partitions":         schema.Int64Attribute{Computed: true, MarkdownDescription: partitionsDescription},

@@ -109,7 +109,7 @@ func TestReservedStorage_EnforcementDependsOnReferences(t *testing.T) {
 	for _, c := range []struct {
 		wiring, configuration string
 		code                  int
-		says                  string
+		wantText              string
 	}{
 		{"the resources themselves", dataBlock(referring), tftest.Changes, deferred},
 		{"depends_on", dataBlock(taught + "\n  depends_on = [kafkastorage_topic.t]"), tftest.Changes, deferred},
@@ -118,8 +118,8 @@ func TestReservedStorage_EnforcementDependsOnReferences(t *testing.T) {
 	} {
 		w.Write(c.configuration)
 		if got := w.Run("plan", "-no-color", "-input=false", "-detailed-exitcode"); got.Code != c.code ||
-			got.Count(c.says) == 0 {
-			t.Errorf("%s: exit %d, want %d and %q\n%s", c.wiring, got.Code, c.code, c.says, got.Text)
+			got.Count(c.wantText) == 0 {
+			t.Errorf("%s: exit %d, want %d and %q\n%s", c.wiring, got.Code, c.code, c.wantText, got.Text)
 		}
 	}
 

@@ -77,13 +77,13 @@ func TestDocs_Tables(t *testing.T) {
 			return []string{max(row[1], row[2])} // all have two digits
 		}},
 		{"index.md", "| `platform` |", 2, func(row []string) []string {
-			platform := known(reservation.ParsePlatform(strings.Trim(row[0], "`")))
+			platform := must(reservation.ParsePlatform(strings.Trim(row[0], "`")))
 			counts := map[bool]string{true: "yes", false: "no"}[platform.CountsReplicas()]
 			return []string{counts, strconv.FormatInt(platform.LimitPercent(), 10) + " %"}
 		}},
 		{"guides/retention.md", "| bytes per second of a partition |", 3, func(row []string) []string {
 			return []string{summary(row[0], nil, topicconfig.Settings{
-				topicconfig.SegmentMs:    strconv.FormatInt(known(units.ParseMs(row[1])), 10),
+				topicconfig.SegmentMs:    strconv.FormatInt(must(units.ParseMs(row[1])), 10),
 				topicconfig.SegmentBytes: parsed(row[2]),
 			})}
 		}},
@@ -101,14 +101,14 @@ func TestDocs_Tables(t *testing.T) {
 }
 
 func reserved(platform reservation.Platform, partitions string, settings topicconfig.Settings) reservation.Reservation {
-	return known(reservation.Of(platform, reservation.Topic{
+	return must(reservation.Of(platform, reservation.Topic{
 		Partitions: number(partitions), ReplicationFactor: 3, Settings: settings.Over(platform.Defaults()),
 	}))
 }
 
 // summary returns the timeline summary for a retention of three days.
 func summary(rate string, apsara *retention.ApsaraMQ, settings topicconfig.Settings) string {
-	rules := known(retention.ReadRules(settings.Over(topicconfig.Settings{topicconfig.RetentionMs: "259200000"})))
+	rules := must(retention.ReadRules(settings.Over(topicconfig.Settings{topicconfig.RetentionMs: "259200000"})))
 	return retention.Summary(retention.Scenario{Rules: rules, BytesPerSecond: number(rate), ApsaraMQ: apsara})
 }
 
@@ -208,12 +208,12 @@ func tableRows(t *testing.T, page, header string) [][]string {
 func grouped(n int64) string { return units.Grouped(big.NewInt(n)) }
 
 // parsed converts a size such as "1 GiB" to a config value.
-func parsed(text string) string { return strconv.FormatInt(known(units.ParseBytes(text)), 10) }
+func parsed(text string) string { return strconv.FormatInt(must(units.ParseBytes(text)), 10) }
 
-func number(text string) int64 { return known(strconv.ParseInt(text, 10, 64)) }
+func number(text string) int64 { return must(strconv.ParseInt(text, 10, 64)) }
 
-// known returns value, or panics if err is not nil.
-func known[T any](value T, err error) T {
+// must returns value, or panics if err is not nil.
+func must[T any](value T, err error) T {
 	if err != nil {
 		panic(err)
 	}

@@ -47,7 +47,7 @@ func newFleet(t *testing.T, fake *kafkatest.Fake) fleet {
 	}
 
 	if err := os.Symlink(
-		known(tftest.ProviderDir()),
+		must(tftest.ProviderDir()),
 		filepath.Join(version, runtime.GOOS+"_"+runtime.GOARCH),
 	); err != nil {
 		t.Fatal(err)

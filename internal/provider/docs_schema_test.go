@@ -28,7 +28,7 @@ func TestDocs_NamesMatchSchemas(t *testing.T) {
 	examples := os.DirFS(root + "examples")
 	if err := fs.WalkDir(examples, ".", func(path string, _ fs.DirEntry, err error) error {
 		if strings.HasSuffix(path, ".tf") || strings.HasSuffix(path, ".hcl") {
-			texts[path] = string(known(fs.ReadFile(examples, path)))
+			texts[path] = string(must(fs.ReadFile(examples, path)))
 		}
 		return err
 	}); err != nil {

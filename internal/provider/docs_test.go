@@ -27,7 +27,7 @@ const (
 	readme = root + "README.md"
 )
 
-func readText(path string) string { return string(known(os.ReadFile(path))) }
+func readText(path string) string { return string(must(os.ReadFile(path))) }
 
 // pages returns the paths of all documentation pages and the README.
 func pages() []string { return append(glob("docs/*.md", "docs/*/*.md"), readme) }
@@ -35,7 +35,7 @@ func pages() []string { return append(glob("docs/*.md", "docs/*/*.md"), readme) 
 func glob(patterns ...string) []string {
 	var files []string
 	for _, pattern := range patterns {
-		files = append(files, known(filepath.Glob(root+pattern))...)
+		files = append(files, must(filepath.Glob(root+pattern))...)
 	}
 	return files
 }
@@ -98,7 +98,7 @@ func TestDocs_EveryBlockWorks(t *testing.T) {
 			case listsTopics.MatchString(block):
 				checkListBlocks(t, block)
 			case authenticates.MatchString(block):
-				runLoginExample(t, block)
+				runAuthenticationExample(t, block)
 			case needsTerraform.MatchString(block): // 1.12; TestTopicImport_ByIdentityBlock runs one
 			default:
 				runExample(t, block, sorted)
@@ -263,10 +263,10 @@ func TestDocs_Pipeline(t *testing.T) {
 // stores reports whether the state or the plan archive contains text.
 func stores(w *tftest.Workspace, text string) bool {
 	content := readText(filepath.Join(w.Dir, "terraform.tfstate"))
-	archive := known(zip.OpenReader(filepath.Join(w.Dir, "plan.tfplan")))
+	archive := must(zip.OpenReader(filepath.Join(w.Dir, "plan.tfplan")))
 	defer archive.Close()
 	for _, file := range archive.File {
-		content += string(known(io.ReadAll(known(file.Open()))))
+		content += string(must(io.ReadAll(must(file.Open()))))
 	}
 	return strings.Contains(content, text)
 }

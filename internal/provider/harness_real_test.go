@@ -63,8 +63,8 @@ func (c realCluster) create(topic kafkatest.RealTopic) {
 	c.do(func(ctx context.Context) error { return c.client.Create(ctx, topic) })
 }
 
-// sets asserts a topic's overrides. nil expects the topic not to exist.
-func (c realCluster) sets(topic string, want map[string]string) {
+// expectOverrides asserts a topic's overrides. nil expects the topic not to exist.
+func (c realCluster) expectOverrides(topic string, want map[string]string) {
 	c.t.Helper()
 	c.do(func(ctx context.Context) error {
 		overrides, err := c.client.Overrides(ctx, topic)

@@ -114,8 +114,8 @@ func unknownUntilApply(name, value string) string {
 	return fmt.Sprintf("resource \"terraform_data\" %q {\n  input = %s\n}\n", name, value)
 }
 
-// forget returns a removed block with destroy = false.
-func forget(address string) string {
+// removedBlock returns a removed block with destroy = false.
+func removedBlock(address string) string {
 	return fmt.Sprintf("removed {\n  from = %s\n  lifecycle {\n    destroy = false\n  }\n}\n", address)
 }
 
@@ -142,8 +142,8 @@ func alter(t *testing.T, fake *kafkatest.Fake, topic string, settings map[string
 	}
 }
 
-// sets asserts a topic's overrides.
-func sets(t *testing.T, fake *kafkatest.Fake, topic string, want map[string]string) {
+// expectOverrides asserts a topic's overrides.
+func expectOverrides(t *testing.T, fake *kafkatest.Fake, topic string, want map[string]string) {
 	t.Helper()
 	if diff := cmp.Diff(want, fake.Overrides(topic), cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("settings of %s (-want +got):\n%s", topic, diff)

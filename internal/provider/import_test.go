@@ -54,7 +54,7 @@ func edgeCaseCluster(t *testing.T) *kafkatest.Fake {
 func expectEdgeCasesUnchanged(t *testing.T, fake *kafkatest.Fake) {
 	t.Helper()
 	for name, settings := range edgeCaseTopics {
-		sets(t, fake, name, settings)
+		expectOverrides(t, fake, name, settings)
 	}
 }
 
@@ -162,26 +162,27 @@ func TestTopicIdentity_IncludesClusterID(t *testing.T) {
 		}
 
 		imported := func(cluster any) *tfprotov6.ImportResourceStateResponse {
-			answer, err := server.ImportResourceState(
+			response, err := server.ImportResourceState(
 				t.Context(), &tfprotov6.ImportResourceStateRequest{TypeName: kind, Identity: identity(cluster)},
 			)
 			if err != nil {
 				t.Fatal(err)
 			}
-			return answer
+			return response
 		}
-		if said := imported("another").Diagnostics; len(said) != 1 || said[0].Summary != titleImportElsewhere {
-			t.Errorf("%s of another cluster: %v", kind, said)
+		if reported := imported("another").Diagnostics; len(reported) != 1 ||
+			reported[0].Summary != titleImportElsewhere {
+			t.Errorf("%s of another cluster: %v", kind, reported)
 		}
 
-		answer := imported(nil)
-		if len(answer.Diagnostics) > 0 {
-			t.Fatal(answer.Diagnostics[0])
+		response := imported(nil)
+		if len(response.Diagnostics) > 0 {
+			t.Fatal(response.Diagnostics[0])
 		}
 
 		for _, prior := range []*tfprotov6.ResourceIdentityData{nil, identity(nil), identity("before it was rebuilt")} {
 			read, err := server.ReadResource(t.Context(), &tfprotov6.ReadResourceRequest{
-				TypeName: kind, CurrentState: answer.ImportedResources[0].State, CurrentIdentity: prior,
+				TypeName: kind, CurrentState: response.ImportedResources[0].State, CurrentIdentity: prior,
 			})
 			if err != nil || len(read.Diagnostics) > 0 {
 				t.Fatal(err, read)

@@ -137,7 +137,7 @@ func (s *session) selectTopics(ctx context.Context, req list.ListRequest) (*clus
 	}
 	if hidden := filter.apply(c, c.snapshot.UnreadableNames()); len(hidden) > 0 {
 		diags.AddWarning("Some topics cannot be read", fmt.Sprintf("The results omit %s, including %q. %s",
-			units.Count(int64(len(hidden)), "topic"), hidden[0], s.settings.Login().Grant("*", "DescribeConfigs")))
+			units.Count(int64(len(hidden)), "topic"), hidden[0], s.settings.Principal().Grant("*", "DescribeConfigs")))
 	}
 
 	return c, filter.apply(c, c.snapshot.TopicNames()), diags

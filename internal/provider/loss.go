@@ -51,8 +51,10 @@ func (l *lossChecker) checkChange(
 	return l.checkSettings(ctx, c, name, c.Result(change), change.After.AllowDataLoss, protected && consentKnown)
 }
 
-// checkTiers checks a change of the tiered storage resource.
-func (l *lossChecker) checkTiers(ctx context.Context, c *cluster, name string, after plan.State) []problem.Problem {
+// checkTieredStorage checks a change of the tiered storage resource.
+func (l *lossChecker) checkTieredStorage(ctx context.Context, c *cluster, name string,
+	after plan.State,
+) []problem.Problem {
 	problems := l.checkSettings(ctx, c, name, after, nil, l.session.settings.DataLossProtection)
 	if hasError(problems) {
 		problems[0].Detail += "\nThis resource has no allow_data_loss, so enable tiered storage in the topic's config."

@@ -53,7 +53,7 @@ func randomLoss(r *rand.Rand, i int) lossCase {
 			"local.retention.bytes" = 1048576
 			"remote.storage.enable" = `
 		c.before = "config = {\n" + tiers + "true\n\"retention.ms\" = -1\n}"
-		c.after = "config = {\n" + tiers + pick("true", "true", "false") + "\n" + limits() + "}" + consents
+		c.after = "config = {\n" + tiers + pick("true", "true", "false") + "\n" + limits() + "}" + allowRemoteDeletion
 	} else {
 		settings := func(policies ...string) string {
 			return "config = {\n" + `"segment.bytes" = 1048576` + "\n" + limits() + pick(policies...) + "\n}"
@@ -181,9 +181,9 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 
 	count := map[string]int{}
 	for _, one := range topics {
-		said, start := warned[one.name], had[one.name].Earliest
+		reported, start := warned[one.name], had[one.name].Earliest
 		most := 0.0 // stays 0 for a compacted topic, whose warning has no amount
-		if amount := upTo.FindStringSubmatch(said); amount != nil {
+		if amount := upTo.FindStringSubmatch(reported); amount != nil {
 			n, _ := strconv.ParseFloat(amount[1], 64)
 			unit, err := units.ParseBytes("1 " + amount[2])
 			if err != nil {
@@ -197,11 +197,11 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 		})
 		lost := float64(now.Earliest-start) * lossRecord
 		consented := rejected[one.name] != "" || strings.Contains(one.after, `"remote.storage.enable" = false`)
-		count[fmt.Sprintf("consented %v, warned %v, lost %v", consented, said != "", lost > 0)]++
+		count[fmt.Sprintf("consented %v, warned %v, lost %v", consented, reported != "", lost > 0)]++
 
 		// With unordered timestamps, segments that one limit deletes may have blocked deletion by the other limit.
-		if lost > 0 && (said == "" || !consented) || most > 0 && lost > most && one.ordered {
-			t.Errorf("%s lost %.0f bytes: %q\n%s\n%s\n%v", one.name, lost, said, one.before, one.after, one.ages)
+		if lost > 0 && (reported == "" || !consented) || most > 0 && lost > most && one.ordered {
+			t.Errorf("%s lost %.0f bytes: %q\n%s\n%s\n%v", one.name, lost, reported, one.before, one.after, one.ages)
 		}
 	}
 

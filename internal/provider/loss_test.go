@@ -33,7 +33,7 @@ func TestLoss_SendsOnlyNecessaryRequests(t *testing.T) {
 		configuration string
 		code          int
 		offsets       int // requests
-		says          string
+		wantText      string
 	}{
 		{configured(`"retention.ms" = 604800000, "segment.ms" = "86400000"`), tftest.NoChanges, 0, ""},
 		{configured(`"retention.ms" = 604800001`), tftest.Changes, 0, ""},
@@ -49,7 +49,7 @@ func TestLoss_SendsOnlyNecessaryRequests(t *testing.T) {
 		w.Write(tt.configuration)
 		fake.ForgetRequests()
 		got := w.Plan(tt.code)
-		got.Contains(t, tt.says)
+		got.Contains(t, tt.wantText)
 		if asks := fake.Requests()["ListGroups"] > 0; asks != (tt.offsets > 0 || tt.configuration == "") {
 			t.Errorf("%s: lists consumer groups: %t", tt.configuration, asks)
 		}
@@ -70,7 +70,7 @@ func TestLoss_SendsOnlyNecessaryRequests(t *testing.T) {
 
 	w.Header = providerBlock(fake.Bootstrap(), "adopt_existing = true")
 	w.Write(configured(`"retention.ms" = 90000000`))
-	w.Plan(tftest.Changes).Contains(t, "up to 75.0 MiB of it", titleLoses, `"segment.ms" = "86400000"`)
+	w.Plan(tftest.Changes).Contains(t, "up to 75.0 MiB of it", titleLosesSettings, `"segment.ms" = "86400000"`)
 }
 
 func protected(c cluster) string {
@@ -126,7 +126,7 @@ func TestDataLossProtection_ChecksUnknownValuesDuringApply(t *testing.T) {
 		w.Write(configuration)
 		w.Plan(tftest.Changes)
 		w.Apply(tftest.Failure).Contains(t, titleNotAllowed)
-		sets(t, fake, "t", map[string]string{"retention.ms": "-1"})
+		expectOverrides(t, fake, "t", map[string]string{"retention.ms": "-1"})
 	}
 	w.Converge(unknownUntilApply("c", "86400000") + retaining("terraform_data.c.output", allowsOneDay))
 }

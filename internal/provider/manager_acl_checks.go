@@ -149,10 +149,10 @@ func (m *aclManager) principal() string {
 	if config.SASL == nil && (config.TLS == nil || config.TLS.Certificate == "") {
 		return "User:ANONYMOUS"
 	}
-	if user := m.session.settings.Login().User; user != "" {
+	if user := m.session.settings.Principal().User; user != "" {
 		return "User:" + user
 	}
 	return ""
 }
 
-func (m *aclManager) usesIAM() bool { return m.session.settings.Login().Grants == problem.IAM }
+func (m *aclManager) usesIAM() bool { return m.session.settings.Principal().System == problem.IAM }

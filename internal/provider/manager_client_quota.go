@@ -60,7 +60,7 @@ func (m *clientQuotaManager) check(
 ) (problems []problem.Problem) {
 	if m.session.validator.isEnabled(c) {
 		err := m.accounts.ValidateQuotas(ctx, plan.quotas(), change.released)
-		if err != nil && !kafka.IsUnanswered(err) {
+		if err != nil && !kafka.IsInconclusive(err) {
 			return m.requestFailure(err, titleQuotaWrite, "AlterConfigs")
 		}
 	}

@@ -101,7 +101,7 @@ func passwordOverwritten(credential kafka.Credential) problem.Problem {
 // isInUse reports whether the provider authenticates with the credential.
 func (m *credentialManager) isInUse(credential kafka.Credential) bool {
 	sasl := m.session.settings.Kafka.SASL
-	return sasl != nil && credential == kafka.Credential{User: sasl.Username, Mechanism: sasl.Mechanism.OnTheWire()}
+	return sasl != nil && credential == kafka.Credential{User: sasl.Username, Mechanism: sasl.Mechanism.ProtocolName()}
 }
 
 func (m *credentialManager) checkLockOut(deleted []kafka.Credential) []problem.Problem {

@@ -57,7 +57,7 @@ func TestMessages_ClusterResponses(t *testing.T) {
 		kafka.ErrDeletionPending,
 		&kafka.NotVisibleError{Topic: "orders", Cause: context.Canceled},
 		&kafka.NotStoredError{Topic: "orders", Key: "flush.ms", Wanted: &wanted},
-		&kafka.MovingError{Topic: "orders"},
+		&kafka.ReassigningError{Topic: "orders"},
 		&kafka.UnfinishedError{Topic: "orders", Cause: context.DeadlineExceeded},
 		&kafka.BrokersError{Topic: "orders", Wanted: 3, Brokers: 2},
 		&kafka.Error{Request: "IncrementalAlterConfigs", Code: "INVALID_CONFIG", Message: "flush.ms must be 6."},

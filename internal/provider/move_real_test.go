@@ -175,7 +175,7 @@ func kafkaACLState(instances map[string]map[string]string) map[string]string {
 	}
 	return map[string]string{"terraform.tfstate": fmt.Sprintf(`{"version": 4, "serial": 1, "lineage": "l",
 		"resources": [{"module": "module.app", "mode": "managed", "type": "kafka_acl", "name": "consumes",
-		"instances": %s, "provider": "provider[\"registry.terraform.io/mongey/kafka\"]"}]}`, known(json.Marshal(list)))}
+		"instances": %s, "provider": "provider[\"registry.terraform.io/mongey/kafka\"]"}]}`, must(json.Marshal(list)))}
 }
 
 func TestRealMove_ACLModuleSharedByTwoStates(t *testing.T) {
@@ -202,7 +202,7 @@ func TestRealMove_ACLModuleSharedByTwoStates(t *testing.T) {
 		w.ApplyConfig(accessOf("t", "User:"+name, readTopics(topics...)))
 		w.WriteFiles(kafkaACLState(instances))
 		w.Write(fmt.Sprintf("module \"app\" {\n source = %q\n name = %q\n consumes = %s\n}\n",
-			known(filepath.Rel(w.Dir, module.Dir)), name, known(json.Marshal(topics))))
+			must(filepath.Rel(w.Dir, module.Dir)), name, must(json.Marshal(topics))))
 		standIn(w)
 		w.MustRun(tftest.Success, "get")
 		states = append(states, w)

@@ -82,7 +82,7 @@ func (a *addresses) change(random *rand.Rand, kind string, step int) refactoring
 		return refactoring{what: "import at the new address", more: imported}
 	case 6:
 		rename()
-		return refactoring{what: "import, old address removed", more: imported + forget(address), legal: true}
+		return refactoring{what: "import, old address removed", more: imported + removedBlock(address), legal: true}
 	case 7:
 		return refactoring{what: "taint", taint: address, replaced: topic, legal: true}
 	case 8:
@@ -107,7 +107,7 @@ func (a addresses) write(w *tftest.Workspace, kind string, change refactoring) {
 	w.T.Helper()
 	argument, body := "name", ""
 	if kind != topicKind {
-		argument, body = "topic", consents
+		argument, body = "topic", allowRemoteDeletion
 	}
 	if change.createBeforeDestroy {
 		body += "\n  lifecycle {\n    create_before_destroy = true\n  }"
@@ -224,21 +224,21 @@ func applyRefactorings(t *testing.T, seed uint64, steps int) {
 		next.write(w, kind, change)
 		apply := []string{"apply", "-no-color", "-auto-approve", "-parallelism=" + parallelism}
 		got := w.Run(append(apply, change.options...)...)
-		refused := got.Code != 0
-		t.Logf("%s: %s, adopt %v, parallelism %s: refused %v", kind, change.what, adopt, parallelism, refused)
-		if refused && change.legal {
+		rejected := got.Code != 0
+		t.Logf("%s: %s, adopt %v, parallelism %s: refused %v", kind, change.what, adopt, parallelism, rejected)
+		if rejected && change.legal {
 			t.Errorf("a valid change was rejected:\n%s", got.Text)
 		}
 
 		for topic, had := range before {
 			asked := topic == change.replaced || !slices.Contains(next.topics(), topic)
-			if has := records(topic); has != had && (refused || !asked) {
+			if has := records(topic); has != had && (rejected || !asked) {
 				t.Errorf("%q was %s and is %s:\n%s", topic, had, has, got.Text)
 			}
 		}
 
 		for _, topic := range next.topics() {
-			if !refused && !fake.Has(topic) {
+			if !rejected && !fake.Has(topic) {
 				t.Errorf("%q is not there:\n%s", topic, got.Text)
 			}
 		}
@@ -246,7 +246,7 @@ func applyRefactorings(t *testing.T, seed uint64, steps int) {
 		if t.Failed() {
 			return
 		}
-		if !refused {
+		if !rejected {
 			now = next
 		} else if change.taint != "" {
 			w.MustRun(tftest.Success, "untaint", "-no-color", change.taint)
@@ -265,7 +265,7 @@ func TestNames_RejectsRenamedBlockAfterUpdate(t *testing.T) {
 	w.Converge(topic("t", 1, ""))
 	w.Converge(topic("t", 2, ""))
 	w.Write(topicAt("renamed", "t", 2, ""))
-	w.Plan(tftest.Failure).Contains(t, "Error: "+titleTwice, "moved {")
+	w.Plan(tftest.Failure).Contains(t, "Error: "+titleNameConflict, "moved {")
 }
 
 // Stacks allow deferrals in plans too, so a first plan looks like an apply.
@@ -283,10 +283,10 @@ func TestNames_StackPlanRejectsExistingTopic(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	answer, err := server.PlanResourceChange(t.Context(),
+	response, err := server.PlanResourceChange(t.Context(),
 		planRequest(t, schema.ResourceSchemas[topicKind], nil, "t", topicSpec{partitions: 1, replicas: 1}))
-	if err != nil || len(answer.Diagnostics) == 0 || answer.Diagnostics[0].Summary != titleExists {
-		t.Errorf("%v: %+v", err, answer)
+	if err != nil || len(response.Diagnostics) == 0 || response.Diagnostics[0].Summary != titleExists {
+		t.Errorf("%v: %+v", err, response)
 	}
 }
 

@@ -60,7 +60,7 @@ func (o *ownership[K]) plan(
 	ctx context.Context, req resource.ModifyPlanRequest, resp *resource.ModifyPlanResponse, c claim[K],
 ) (ownedChange[K], []problem.Problem) {
 	self := loadOwner[K](ctx, req.Private, &resp.Diagnostics)
-	if secondCallOfReplacement(ctx, req, resp) {
+	if isReplacementCreate(ctx, req, resp) {
 		o.markReplacement(ctx, self.ID)
 		return ownedChange[K]{repeated: true}, nil
 	}

@@ -95,7 +95,7 @@ func TestAccounts_Lifecycle(t *testing.T) {
 	}
 	f.applyAndExpect(account("app", 5, createFirst))
 	f.Plan(tftest.NoChanges).Omits(t, "Warning")
-	if markers := known(filepath.Glob(filepath.Join(f.Dir, ".terraform", "kafkastorage-*", "*"))); len(markers) > 0 {
+	if markers := must(filepath.Glob(filepath.Join(f.Dir, ".terraform", "kafkastorage-*", "*"))); len(markers) > 0 {
 		t.Errorf("%d replacement markers remain", len(markers))
 	}
 

@@ -20,7 +20,7 @@ import (
 func TestRealPermissions_GuideIsSufficientAndMinimal(t *testing.T) {
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "orders", Partitions: 1}) // belongs to another team
-	guide := known(kafkatest.ParseGrants(docs("guides/permissions.md")))
+	guide := must(kafkatest.ParseGrants(docs("guides/permissions.md")))
 	team, features := guide["payments"][:2], guide["payments"][2:]
 	const (
 		budget   = "storage_quota {\n capacity_bytes = 107374182400\n topic_prefix = \"payments.\"\n}\n"
@@ -86,6 +86,6 @@ func paymentTopics(name string, partitions, replicas int) string {
 		replicas, limit, 50_000*partitions)
 	return topicAt(name, "payments."+name, 1, "config = {\n"+limit+"\n\"remote.storage.enable\" = true\n}") +
 		topicAt("t", "payments.booked", partitions, changing) +
-		tiered(reference, fmt.Sprintf("local_retention_bytes = %d%s", 1_000_000*partitions, consents)) +
+		tiered(reference, fmt.Sprintf("local_retention_bytes = %d%s", 1_000_000*partitions, allowRemoteDeletion)) +
 		"data \"kafkastorage_cluster\" \"this\" {}\ndata \"kafkastorage_topics\" \"this\" {}\n"
 }

@@ -70,7 +70,7 @@ func (a topicSpec) maxBytes() int64 {
 }
 
 // measured is an independent oracle for measured accounting.
-func (p *randomPlan) measured() (refused bool) {
+func (p *randomPlan) measured() (rejected bool) {
 	capacity := 3 * diskBytes
 	room := max(3*(diskBytes*limitPercent/100-p.used), min(capacity/100, 3*(diskBytes*95/100-p.used)))
 	average, timed := int64(0), int64(0)
@@ -85,7 +85,7 @@ func (p *randomPlan) measured() (refused bool) {
 	for name, after := range p.planned {
 		before, isLive := p.live[name]
 		size := p.stored[name] * before.replicas
-		held := before.bytes >= 0 && size >= before.partitions*before.replicas*before.bytes
+		prior := before.bytes >= 0 && size >= before.partitions*before.replicas*before.bytes
 		will := size // without a known rate, a longer retention adds nothing
 		switch {
 		case !isLive:
@@ -94,11 +94,11 @@ func (p *randomPlan) measured() (refused bool) {
 				window = 1_000_000 // a year is more than 1 % of the disks too
 			}
 			will = min(ceilDiv(average*window*after.replicas, 12_000*max(timed, 1)), after.maxBytes(), capacity/100)
-		case held && after.bytes > before.bytes:
+		case prior && after.bytes > before.bytes:
 			will = after.maxBytes()
 		case before.bytes >= 0 && p.stored[name] >= before.bytes && after.bytes > before.bytes:
 			will = (after.bytes + segmentBytes) * existingReplicas // all data is in the first partition
-		case held && after.partitions > before.partitions:
+		case prior && after.partitions > before.partitions:
 			will = min(ceilDiv(size*after.partitions, before.partitions), after.maxBytes())
 		}
 
@@ -109,7 +109,7 @@ func (p *randomPlan) measured() (refused bool) {
 }
 
 // reserved is an independent oracle for reserved accounting, with the capacity of one disk.
-func (p *randomPlan) reserved() (refused bool) {
+func (p *randomPlan) reserved() (rejected bool) {
 	reserves := func(a topicSpec) int64 {
 		return a.maxBytes() + a.partitions*a.replicas*2*indexBytes*(a.bytes/segmentBytes+1)
 	}
@@ -169,8 +169,8 @@ func TestRandomPlans_MatchOracle(t *testing.T) {
 				capacity := map[string]string{"reserved": fmt.Sprint(diskBytes)}[accounting]
 				t.Setenv("KAFKASTORAGE_ACCOUNTING", accounting)
 				t.Setenv("KAFKASTORAGE_CAPACITY_BYTES", capacity)
-				if refused := planIsRejected(t, fake, states, p.planned); refused != want {
-					t.Errorf("cluster %d, %s: refused %v, by the sum %v: %+v", cluster, accounting, refused, want, p)
+				if rejected := planIsRejected(t, fake, states, p.planned); rejected != want {
+					t.Errorf("cluster %d, %s: refused %v, by the sum %v: %+v", cluster, accounting, rejected, want, p)
 				}
 				if want {
 					rejections[accounting]++
@@ -211,7 +211,7 @@ func importedStates(t *testing.T, fake *kafkatest.Fake, names []string) map[stri
 // planIsRejected plans topics concurrently, as Terraform does, and reports whether any exceeds the limit.
 func planIsRejected(
 	t *testing.T, fake *kafkatest.Fake, states map[string]*tfprotov6.DynamicValue, planned map[string]topicSpec,
-) (refused bool) {
+) (rejected bool) {
 	t.Helper()
 	server, schema := connected(t, fake)
 	var (
@@ -222,7 +222,7 @@ func planIsRejected(
 	for name, topic := range planned {
 		request := planRequest(t, schema.ResourceSchemas[topicKind], states[name], name, topic)
 		calls.Go(func() {
-			answer, err := server.PlanResourceChange(t.Context(), request)
+			response, err := server.PlanResourceChange(t.Context(), request)
 			mu.Lock()
 			defer mu.Unlock()
 
@@ -231,20 +231,20 @@ func planIsRejected(
 				return
 			}
 
-			for _, said := range answer.Diagnostics {
-				if said.Severity != tfprotov6.DiagnosticSeverityError {
+			for _, reported := range response.Diagnostics {
+				if reported.Severity != tfprotov6.DiagnosticSeverityError {
 					continue
 				}
-				refused = true
-				if said.Summary != titleLimit && said.Summary != titleUnbounded {
-					t.Errorf("%s: %s: %s", name, said.Summary, said.Detail)
+				rejected = true
+				if reported.Summary != titleLimit && reported.Summary != titleUnbounded {
+					t.Errorf("%s: %s: %s", name, reported.Summary, reported.Detail)
 				}
 			}
 		})
 	}
 
 	calls.Wait()
-	return refused
+	return rejected
 }
 
 // planRequest builds the request as Terraform would: omitted attributes keep their prior values in the proposed state.
@@ -276,12 +276,12 @@ func planRequest(
 		if err != nil {
 			t.Fatal(err)
 		}
-		held := map[string]tftypes.Value{}
-		if err := before.As(&held); err != nil {
+		prior := map[string]tftypes.Value{}
+		if err := before.As(&prior); err != nil {
 			t.Fatal(err)
 		}
-		maps.Copy(held, attributes)
-		attributes = held
+		maps.Copy(prior, attributes)
+		attributes = prior
 	}
 
 	return &tfprotov6.PlanResourceChangeRequest{

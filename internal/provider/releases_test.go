@@ -111,7 +111,7 @@ func restoreCluster(t *testing.T, w *tftest.Workspace, fake *kafkatest.Fake, fol
 
 func listACLs(t *testing.T, fake *kafkatest.Fake) string {
 	t.Helper()
-	return strings.Join(known(kafkatest.ACLs(t.Context(), fake.Bootstrap())), "\n") + "\n"
+	return strings.Join(must(kafkatest.ACLs(t.Context(), fake.Bootstrap())), "\n") + "\n"
 }
 
 func writeText(t *testing.T, file, text string) {

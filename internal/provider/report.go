@@ -22,9 +22,9 @@ import (
 type reporter struct {
 	session *session
 
-	mu      sync.Mutex
-	changes []string // such as `created "orders"`
-	told    map[string]bool
+	mu       sync.Mutex
+	changes  []string // such as `created "orders"`
+	reported map[string]bool
 }
 
 // report converts the errors to diagnostics, or the warnings if there is no error. attribute maps a problem's location
@@ -127,8 +127,8 @@ func (r *reporter) hasChanged() bool {
 func (r *reporter) isFirst(title string) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	seen := r.told[title]
-	r.told[title] = true
+	seen := r.reported[title]
+	r.reported[title] = true
 	return !seen
 }
 

@@ -18,12 +18,12 @@ import (
 // rejection converts the error of a topic write, or of its validate-only form, to a problem.
 func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Change) problem.Problem {
 	var (
-		response   *kafka.Error
-		silent     *kafka.UnreachableError
-		lost       *kafka.NotStoredError
-		moving     *kafka.MovingError
-		unfinished *kafka.UnfinishedError
-		created    *kafka.NotVisibleError
+		response    *kafka.Error
+		silent      *kafka.UnreachableError
+		lost        *kafka.NotStoredError
+		reassigning *kafka.ReassigningError
+		unfinished  *kafka.UnfinishedError
+		created     *kafka.NotVisibleError
 	)
 	found := problem.Problem{Title: "Kafka rejected the request to " + verb + " the topic", Detail: sentence(err)}
 	switch {
@@ -31,7 +31,7 @@ func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Cha
 		found.Title = "Topic was created but cannot be read yet"
 		found.Detail = strings.TrimSpace(fmt.Sprintf("Topic %q exists and is in the state. Plan again to refresh "+
 			"it.\n%s", topic, r.session.settings.MissingPermission(err)))
-	case errors.As(err, &moving):
+	case errors.As(err, &reassigning):
 		found.At, found.Title = "replication_factor", "Topic is already being reassigned"
 		found.Detail += "\nWait for that reassignment to finish, then apply again."
 	case errors.As(err, &unfinished):

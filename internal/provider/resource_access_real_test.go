@@ -116,7 +116,7 @@ func TestRealAccess_Lifecycle(t *testing.T) {
 
 func TestRealAccess_DocumentedPermissions(t *testing.T) {
 	c := freshSecure(t)
-	grants := known(kafkatest.ParseGrants(docs("guides/permissions.md")))["access"]
+	grants := must(kafkatest.ParseGrants(docs("guides/permissions.md")))["access"]
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 	w.Write(accessOf("t", "User:x", `topics = { read = ["x"] }`))
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Without(grants, grants[0], "Alter", "Describe")...)
@@ -212,7 +212,7 @@ func TestRealAccess_ClusterAllOverridesATopicDeny(t *testing.T) {
 // The controller rejects a request with more than 10,000 ACLs.
 func TestRealAccess_CreatesManyACLs(t *testing.T) {
 	c := freshSecure(t)
-	client := known(kafka.New(kafka.Config{Servers: strings.Split(c.Bootstrap(), ",")}))
+	client := must(kafka.New(kafka.Config{Servers: strings.Split(c.Bootstrap(), ",")}))
 	defer client.Close()
 	many := access.Set{}
 	for i := range 10_001 {
@@ -225,7 +225,7 @@ func TestRealAccess_CreatesManyACLs(t *testing.T) {
 	defer c.SetGrants(t, "many1")
 
 	c.do(func(ctx context.Context) error { return kafka.NewACLs(client).Create(ctx, many) })
-	if missing := many.Difference(known(kafka.NewACLs(client).Snapshot(t.Context()))); len(missing) > 0 {
+	if missing := many.Difference(must(kafka.NewACLs(client).Snapshot(t.Context()))); len(missing) > 0 {
 		t.Errorf("%d ACLs are missing", len(missing))
 	}
 }

@@ -35,7 +35,7 @@ func appReads(label string, topics ...string) string {
 }
 
 func readTopics(topics ...string) string {
-	return fmt.Sprintf("topics = { read = %s }\n", known(json.Marshal(append([]string{}, topics...))))
+	return fmt.Sprintf("topics = { read = %s }\n", must(json.Marshal(append([]string{}, topics...))))
 }
 
 // onFake returns a new fake cluster and a workspace that is configured for it.
@@ -198,7 +198,7 @@ func TestAccess_PrincipalMissingFromTheList(t *testing.T) {
 func TestAccess_ExistingInvalidACLStaysManageable(t *testing.T) {
 	t.Parallel()
 	fake, w := onFake(t)
-	client := known(kafka.New(kafka.Config{Servers: strings.Split(fake.Bootstrap(), ",")}))
+	client := must(kafka.New(kafka.Config{Servers: strings.Split(fake.Bootstrap(), ",")}))
 	defer client.Close()
 	invalid := access.ACL{
 		Identity: access.Identity{Principal: "User:app", Host: access.Wildcard},

@@ -30,8 +30,8 @@ func (r *resourceBase) Configure(_ context.Context, req resource.ConfigureReques
 	configure(req.ProviderData, &r.session)
 }
 
-// called returns the subject of a message about a topic whose name may be unknown.
-func called(name types.String) string {
+// topicSubject returns the subject of a message about a topic whose name may be unknown.
+func topicSubject(name types.String) string {
 	if name.IsUnknown() {
 		return "The topic"
 	}
@@ -49,9 +49,9 @@ func validateName(at path.Path, name types.String) diag.Diagnostics {
 	return nil
 }
 
-// secondCallOfReplacement reports whether this call plans the create half of a replacement. Terraform plans a
+// isReplacementCreate reports whether this call plans the create half of a replacement. Terraform plans a
 // replacement twice, first with the prior state, and passes the first call's private state to the second.
-func secondCallOfReplacement(
+func isReplacementCreate(
 	ctx context.Context,
 	req resource.ModifyPlanRequest,
 	resp *resource.ModifyPlanResponse,

@@ -57,10 +57,10 @@ func (m *tieredStorageModel) topic() string {
 
 // disableTieredStorage returns the change that Delete sends: it disables tiered storage and removes the related
 // overrides.
-func (c *cluster) disableTieredStorage(live plan.State, mayDeleteRemote bool) plan.Tiers {
-	prior, configured := managedTieredSettings(live.Own, live.Settings),
+func (c *cluster) disableTieredStorage(live plan.State, mayDeleteRemote bool) plan.TieredStorageChange {
+	prior, configured := managedTieredSettings(live.Overrides, live.Settings),
 		topicconfig.Settings{topicconfig.RemoteStorageEnable: "false"}
-	return c.DiffTiers(live, prior, configured, nil, mayDeleteRemote)
+	return c.DiffTieredStorage(live, prior, configured, nil, mayDeleteRemote)
 }
 
 // Create sends the settings that the topic does not have yet.
@@ -160,7 +160,7 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 
 	live := stateOf(topic, c.NewTopic.Settings)
 	configured, _ := config.settings()
-	tiers := c.DiffTiers(live, managedTieredSettings(live.Own, live.Settings), configured, nil,
+	tiers := c.DiffTieredStorage(live, managedTieredSettings(live.Overrides, live.Settings), configured, nil,
 		config.DeleteRemoteData.ValueBool())
 	if !tiers.Settings.Empty() {
 		if err := s.client.Change(ctx, name, tiers.Settings); err != nil {
@@ -213,7 +213,7 @@ func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteR
 	live := stateOf(topic, c.NewTopic.Settings)
 	tiers := c.disableTieredStorage(live, state.DeleteRemoteData.ValueBool())
 	if err == nil {
-		problems = c.CheckTiers(name, live, nil, tiers)
+		problems = c.CheckTieredStorage(name, live, nil, tiers)
 		if !hasError(problems) && !tiers.Settings.Empty() {
 			err = s.client.Change(ctx, name, tiers.Settings)
 		}

@@ -34,7 +34,7 @@ func (r *tieredStorageResource) ModifyPlan(
 	}
 
 	p.cluster, p.clusterErr = s.open(ctx)
-	if !secondCallOfReplacement(ctx, req, resp) &&
+	if !isReplacementCreate(ctx, req, resp) &&
 		!p.report(s.guard.checkNames(s.tiers, "tiered storage of", p.state.topic(), p.config.topic())) {
 		return
 	}
@@ -79,9 +79,9 @@ func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
 	live := c.Topics[name]
 	tiers := c.disableTieredStorage(live, p.state.DeleteRemoteData.ValueBool())
 
-	problems := append(both.checkOwner(name), c.CheckTiers(name, live, nil, tiers)...)
+	problems := append(both.checkOwner(name), c.CheckTieredStorage(name, live, nil, tiers)...)
 	if !hasError(problems) {
-		problems = append(problems, p.session.loss.checkTiers(ctx, c, name, c.With(live, tiers.Settings))...)
+		problems = append(problems, p.session.loss.checkTieredStorage(ctx, c, name, c.With(live, tiers.Settings))...)
 	}
 	for i := range problems {
 		problems[i].At = "" // a destroyed resource has no attributes to point at
@@ -118,15 +118,15 @@ func (p *tieredStoragePlanner) planCreateOrUpdate(ctx context.Context) {
 func creates(topic *plan.Change) bool { return topic != nil && topic.Before == nil }
 
 // register computes the change and makes it visible to the topic's own resource.
-func (p *tieredStoragePlanner) register() (plan.Tiers, planned) {
+func (p *tieredStoragePlanner) register() (plan.TieredStorageChange, planned) {
 	live := p.cluster.Topics[p.config.topic()]
-	prior := managedTieredSettings(live.Own, live.Settings)
+	prior := managedTieredSettings(live.Overrides, live.Settings)
 	if p.state != nil {
 		prior, _ = p.state.settings()
 	}
 
 	configured, unknown := p.config.settings()
-	tiers := p.cluster.DiffTiers(live, prior, configured, unknown, p.config.DeleteRemoteData.ValueBool())
+	tiers := p.cluster.DiffTieredStorage(live, prior, configured, unknown, p.config.DeleteRemoteData.ValueBool())
 	return tiers, p.session.plan(p.config.topic(), func(both *planned) {
 		both.tierKeys = slices.AppendSeq(configured.Keys(), maps.Keys(unknown))
 		if len(unknown) == 0 && !tiers.Settings.Empty() {
@@ -137,7 +137,7 @@ func (p *tieredStoragePlanner) register() (plan.Tiers, planned) {
 
 // planChange checks the rules, the storage limit and the brokers, and reports data loss. topic is nil unless the
 // topic's own resource has planned a change.
-func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Change, tiers plan.Tiers) {
+func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Change, tiers plan.TieredStorageChange) {
 	s, c, name := p.session, p.cluster, p.config.topic()
 	live, exists := c.Topics[name]
 	if !exists && topic == nil {
@@ -145,7 +145,7 @@ func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Chang
 			"The tiered storage settings of topic %q are checked during apply. "+referToTopic, name)})
 		return
 	}
-	if !p.report(c.CheckTiers(name, live, topic, tiers)) || len(tiers.Unknown) > 0 {
+	if !p.report(c.CheckTieredStorage(name, live, topic, tiers)) || len(tiers.Unknown) > 0 {
 		return
 	}
 
@@ -160,13 +160,13 @@ func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Chang
 		p.config.setReservation(reserved)
 	}
 
-	if tiers.Settings.Empty() || !p.report(s.limiter.checkTiers(ctx, c, name, topic, tiers)) {
+	if tiers.Settings.Empty() || !p.report(s.limiter.checkTieredStorage(ctx, c, name, topic, tiers)) {
 		return
 	}
 	if topic == nil && !p.report(s.validator.validateSettings(ctx, c, name, tiers.Settings)) {
 		return
 	}
 	if !creates(topic) {
-		p.report(s.loss.checkTiers(ctx, c, name, after))
+		p.report(s.loss.checkTieredStorage(ctx, c, name, after))
 	}
 }

@@ -58,7 +58,7 @@ func TestRealTiered_DeletesRemoteDataOnlyWithConsent(t *testing.T) {
 
 	inConfig := configured(smallSegments + `, "remote.storage.enable" = true, "local.retention.bytes" = 1048576`)
 	w.ExpectError(inConfig+tiered(reference, smallLocal), titleTwoOwners)
-	w.Converge(inConfig + forget(tieredT))
+	w.Converge(inConfig + removedBlock(tieredT))
 	w.Converge(own + tiered(reference, smallLocal))
 	c.expectAllRecords()
 
@@ -68,7 +68,7 @@ func TestRealTiered_DeletesRemoteDataOnlyWithConsent(t *testing.T) {
 	w.Destroy(tftest.Failure).Contains(t, titleConsent)
 	c.expectAllRecords()
 
-	w.Write(own + tiered(reference, "enabled = false"+consents))
+	w.Write(own + tiered(reference, "enabled = false"+allowRemoteDeletion))
 	w.Apply(tftest.Success).Contains(t, "Warning: "+titleDeletes)
 	c.AwaitSegments(t, "t", 0, 0)
 	c.AwaitOffsets(t, "t", 0, func(o kafkatest.Offsets) bool { return o.Earliest == filledLocal })
@@ -139,7 +139,7 @@ func TestRealTiered_RulesMatchEachKafkaVersion(t *testing.T) {
 
 				configuration += topic(name, 1, "config = { "+strings.Join(lines, ", ")+" }")
 				ctx, cancel := context.WithTimeout(t.Context(), realTimeout)
-				err := c.client.ProbeCreate(ctx, kafkatest.RealTopic{Name: name, Partitions: 1, Settings: settings})
+				err := c.client.ValidateCreate(ctx, kafkatest.RealTopic{Name: name, Partitions: 1, Settings: settings})
 				cancel()
 				if err != nil && !kafkatest.Invalid(err) {
 					t.Fatal(err)
@@ -152,8 +152,8 @@ func TestRealTiered_RulesMatchEachKafkaVersion(t *testing.T) {
 			head := providerBlock(c.Bootstrap(), "plan_validation = \"offline\"\n  advice = false")
 			w := tftest.NewWorkspace(t, head+configuration)
 			var got []string
-			for _, refused := range rejectedTopic.FindAllStringSubmatch(w.Plan(tftest.Failure).Flat(), -1) {
-				got = append(got, refused[1])
+			for _, rejected := range rejectedTopic.FindAllStringSubmatch(w.Plan(tftest.Failure).Flat(), -1) {
+				got = append(got, rejected[1])
 			}
 
 			slices.Sort(got)

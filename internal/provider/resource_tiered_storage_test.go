@@ -15,9 +15,9 @@ import (
 
 const (
 	// reference makes Terraform plan the topic before its tiered storage.
-	reference = topicT + ".name"
-	consents  = "\n  delete_remote_data_on_disable = true"
-	tieredOn  = `"remote.storage.enable" = true`
+	reference           = topicT + ".name"
+	allowRemoteDeletion = "\n  delete_remote_data_on_disable = true"
+	tieredOn            = `"remote.storage.enable" = true`
 )
 
 // Only configured settings are sent, and removing an argument removes its override.
@@ -31,13 +31,13 @@ func TestTieredStorage_Lifecycle(t *testing.T) {
 	for _, step := range []struct{ body, enabled, key, value string }{
 		{"local_retention_ms = 86400000", "true", "local.retention.ms", "86400000"},
 		{"copy_disabled = true", "true", "remote.log.copy.disable", "true"},
-		{"enabled = false" + consents, "false", "remote.log.delete.on.disable", "true"},
-		{"local_retention_bytes = 4294967296" + consents, "true", "local.retention.bytes", "4294967296"},
+		{"enabled = false" + allowRemoteDeletion, "false", "remote.log.delete.on.disable", "true"},
+		{"local_retention_bytes = 4294967296" + allowRemoteDeletion, "true", "local.retention.bytes", "4294967296"},
 	} {
 		w.Converge(tiered(`"orders"`, step.body))
 		want := map[string]string{"remote.storage.enable": step.enabled, step.key: step.value}
 		maps.Copy(want, own)
-		sets(t, fake, "orders", want)
+		expectOverrides(t, fake, "orders", want)
 	}
 
 	// 2 partitions × 3 replicas × 5473566720 bytes, and one remote copy of 2 × (100 GiB + 1 GiB).
@@ -52,7 +52,7 @@ func TestTieredStorage_Lifecycle(t *testing.T) {
 	w.Apply(tftest.Success)
 	w.Write("")
 	w.Apply(tftest.Success).Contains(t, "1 destroyed")
-	sets(t, fake, "orders", map[string]string{
+	expectOverrides(t, fake, "orders", map[string]string{
 		"retention.bytes": "107374182400", "remote.storage.enable": "false",
 		"remote.log.delete.on.disable": "true", "remote.copy.lag.ms": "1000",
 	})
@@ -91,7 +91,7 @@ func TestTieredStorage_MovesSettingsBetweenResources(t *testing.T) {
 	)
 	byResource := tiered(reference, "local_retention_ms = 86400000")
 	w.Converge(byConfig)
-	held := fake.Overrides("t")
+	prior := fake.Overrides("t")
 	w.ExpectError(byConfig+byResource, titleTwoOwners)
 
 	fake.ForgetRequests()
@@ -102,8 +102,8 @@ func TestTieredStorage_MovesSettingsBetweenResources(t *testing.T) {
 
 	w.Write(byConfig)
 	w.Plan(tftest.Failure)
-	w.Converge(byConfig + forget(tieredT))
-	sets(t, fake, "t", held)
+	w.Converge(byConfig + removedBlock(tieredT))
+	expectOverrides(t, fake, "t", prior)
 }
 
 // Delete reads the consent from the state, because it gets no configuration for a taint or a destroy.
@@ -114,9 +114,12 @@ func TestTieredStorage_DisablingRequiresConsent(t *testing.T) {
 	w.Converge(configured(tieredOn))
 	off := `config = { "remote.storage.enable" = false }`
 	w.ExpectError(topic("t", 1, off), titleConsent, "delete_remote_data_on_disable = true")
-	w.Write(topic("t", 1, off+consents))
+	w.Write(topic("t", 1, off+allowRemoteDeletion))
 	w.Apply(tftest.Success).Omits(t, titleDeletes) // it is empty
-	sets(t, fake, "t", map[string]string{"remote.storage.enable": "false", "remote.log.delete.on.disable": "true"})
+	expectOverrides(t, fake, "t", map[string]string{
+		"remote.storage.enable":        "false",
+		"remote.log.delete.on.disable": "true",
+	})
 	w.Plan(tftest.NoChanges)
 	w.Destroy(tftest.Success)
 
@@ -131,9 +134,9 @@ func TestTieredStorage_DisablingRequiresConsent(t *testing.T) {
 	w.MustRun(tftest.Success, "untaint", "-no-color", tieredT)
 	w.Destroy(tftest.Failure).Contains(t, titleConsent)
 
-	w.Write(own + tiered(reference, consents))
+	w.Write(own + tiered(reference, allowRemoteDeletion))
 	w.Destroy(tftest.Failure).Contains(t, titleConsent)
-	sets(t, fake, "t", map[string]string{"remote.storage.enable": "true"})
+	expectOverrides(t, fake, "t", map[string]string{"remote.storage.enable": "true"})
 	w.Apply(tftest.Success)
 	w.Destroy(tftest.Success)
 	if fake.Has("t") {
@@ -148,7 +151,7 @@ func TestTieredStorage_IsReappliedWhenTopicIsReplaced(t *testing.T) {
 	w.Converge(topic("t", 1, "") + tiered(reference, "local_retention_ms = 1000000"))
 	w.Taint(topicT)
 	w.Apply(tftest.Success)
-	sets(t, fake, "t", map[string]string{"remote.storage.enable": "true", "local.retention.ms": "1000000"})
+	expectOverrides(t, fake, "t", map[string]string{"remote.storage.enable": "true", "local.retention.ms": "1000000"})
 	w.Plan(tftest.NoChanges)
 }
 
@@ -171,11 +174,11 @@ func TestTieredStorage_CountsLocalTier(t *testing.T) {
 	w.Plan(tftest.NoChanges)
 
 	// Raising local retention and disabling tiered storage both count as growth.
-	refused := w.ExpectError(apart("8589934592"), titleLimit)
-	offered := regexp.MustCompile(`"local.retention.bytes" = "(\d+)"`).FindAllStringSubmatch(refused.Flat(), -1)
-	w.Write(apart(offered[0][1]))
+	rejected := w.ExpectError(apart("8589934592"), titleLimit)
+	suggested := regexp.MustCompile(`"local.retention.bytes" = "(\d+)"`).FindAllStringSubmatch(rejected.Flat(), -1)
+	w.Write(apart(suggested[0][1]))
 	w.Plan(tftest.Changes)
-	w.ExpectError(configured(total)+tiered(reference, "enabled = false"+consents), titleLimit)
+	w.ExpectError(configured(total)+tiered(reference, "enabled = false"+allowRemoteDeletion), titleLimit)
 }
 
 // Event Streams has no tiered storage settings, Amazon MSK cannot re-enable it, and Kafka before 3.9 cannot disable it.
@@ -192,25 +195,25 @@ func TestTieredStorage_PlatformAndVersionRules(t *testing.T) {
 		)
 	}
 	_, w := start("event_streams", "")
-	w.ExpectError(tiered(`"t"`, ""), titleNoTiers)
+	w.ExpectError(tiered(`"t"`, ""), titleTieringUnsupported)
 
 	fake, w := start("msk", "")
 	w.Write(tiered(`"t"`, "local_retention_ms = 604800000"))
 	w.Plan(tftest.Changes).Contains(t, "Warning: Local retention must be less than the total retention")
 	w.Converge(tiered(`"t"`, "local_retention_ms = 604799999"))
 	w.ExpectError(tiered(`"t"`, "enabled = false"), titleConsent)
-	w.Write(tiered(`"t"`, "enabled = false"+consents))
+	w.Write(tiered(`"t"`, "enabled = false"+allowRemoteDeletion))
 	w.Apply(tftest.Success)
 	if got := fake.Overrides("t")["remote.log.msk.disable.policy"]; got != "Delete" {
 		t.Errorf("remote.log.msk.disable.policy = %q", got)
 	}
 	w.Write(tiered(`"t"`, ""))
-	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleStaysOff)
+	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleCannotReenable)
 
 	fake, w = start("kafka", "3.8")
-	w.Converge(tiered(`"t"`, consents))
-	w.ExpectError(tiered(`"t"`, "enabled = false"+consents), titleNoSwitchOff)
-	w.ExpectError("", titleNoSwitchOff)
+	w.Converge(tiered(`"t"`, allowRemoteDeletion))
+	w.ExpectError(tiered(`"t"`, "enabled = false"+allowRemoteDeletion), titleCannotDisable)
+	w.ExpectError("", titleCannotDisable)
 	w.ExpectError(tiered(`"t"`, "copy_disabled = true"), titleTooNew)
 	if got := fake.Overrides("t")["remote.storage.enable"]; got != "true" {
 		t.Errorf("a refused plan has changed the topic: %q", got)

@@ -57,7 +57,7 @@ func (r *topicResource) ValidateConfig(
 		resp.Diagnostics.AddAttributeError(
 			topicAttribute(invalid.Key),
 			"Invalid topic setting",
-			fmt.Sprintf("%s has an invalid value: %v.", called(config.Name), invalid),
+			fmt.Sprintf("%s has an invalid value: %v.", topicSubject(config.Name), invalid),
 		)
 	}
 }
@@ -216,7 +216,7 @@ func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp
 		state.loadClusterID(ctx, req.Private)
 		topic.ID = s.guard.refreshID(ctx, c, &state, resp)
 		if prior := state.ReplicationFactor.ValueInt64(); prior > 0 && prior != topic.ReplicationFactor &&
-			s.moving(ctx, topic.Name) {
+			s.isReassigning(ctx, topic.Name) {
 			topic.ReplicationFactor = prior // during a reassignment, metadata lists both old and new replicas
 		}
 

@@ -61,7 +61,7 @@ func TestAccTopicTieredStorageResource(t *testing.T) {
 	c.create(kafkatest.RealTopic{Name: "t", Partitions: 1})
 	step := func(ms string, action plancheck.ResourceActionType) resource.TestStep {
 		return resource.TestStep{
-			Config:           plainKafka(c) + tiered(`"t"`, "local_retention_ms = "+ms+consents),
+			Config:           plainKafka(c) + tiered(`"t"`, "local_retention_ms = "+ms+allowRemoteDeletion),
 			ConfigPlanChecks: plansOnce(tieredT, action),
 			Check: checkOverrides(
 				c,

@@ -216,12 +216,12 @@ func (g *topicGuard) checkDeletePermission(ctx context.Context, c *cluster, name
 		return nil // the plan has shown the warning
 	}
 
-	denied := c.snapshot.Topics[name].Rights.Denies(kafka.OperationDelete)
+	denied := c.snapshot.Topics[name].AuthorizedOperations.Denies(kafka.OperationDelete)
 	if !denied || !s.validator.isEnabled(c) || s.client.MayDeleteAnyTopic(ctx) {
 		return nil
 	}
 
 	return []problem.Problem{problem.Warnf("", "Permission to delete the topic may be missing",
 		"Kafka does not report Delete permission on topic %q, so the apply may fail. %s",
-		name, c.Login.Grant(name, "Delete"))}
+		name, c.Principal.Grant(name, "Delete"))}
 }

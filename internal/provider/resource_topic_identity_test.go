@@ -22,20 +22,20 @@ func TestTopic_ClusterIDProtectsTopicWithoutID(t *testing.T) {
 	w := tftest.NewWorkspace(t, plainKafka(own)+topic("t", 1, ""))
 	w.Apply(tftest.Success)
 
-	w.ExpectError(plainKafka(other), titleAnother)
+	w.ExpectError(plainKafka(other), titleIdentityMismatch)
 	w.Write(plainKafka(other) + topic("t", 1, ""))
 	for _, options := range []string{"-destroy", "-destroy -refresh=false", "-replace=" + topicT} {
-		w.Apply(tftest.Failure, strings.Fields(options)...).Contains(t, "Error: "+titleAnother)
+		w.Apply(tftest.Failure, strings.Fields(options)...).Contains(t, "Error: "+titleIdentityMismatch)
 	}
 	w.Taint(topicT)
-	w.Apply(tftest.Failure).Contains(t, "Error: "+titleAnother)
+	w.Apply(tftest.Failure).Contains(t, "Error: "+titleIdentityMismatch)
 	w.MustRun(tftest.Success, "untaint", topicT)
 	if n := other.Requests()["DeleteTopics"]; n != 0 {
 		t.Fatalf("the other cluster received %d deletions", n)
 	}
 
 	// A rebuilt cluster looks the same, and one apply adopts its topic.
-	w.Apply(tftest.Success).Contains(t, "Warning: "+titleAnother, "0 added, 1 changed, 0 destroyed")
+	w.Apply(tftest.Success).Contains(t, "Warning: "+titleIdentityMismatch, "0 added, 1 changed, 0 destroyed")
 	w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	w.Destroy(tftest.Success)
 	if other.Has("t") || !own.Has("t") {
@@ -62,7 +62,7 @@ func TestTopic_RefreshRecordsClusterIDInOlderState(t *testing.T) {
 	w.Apply(tftest.Success).Contains(t, "No changes")
 
 	w.Write(start("3.9", "other"))
-	w.Destroy(tftest.Failure).Contains(t, "Error: "+titleAnother)
+	w.Destroy(tftest.Failure).Contains(t, "Error: "+titleIdentityMismatch)
 
 	// An upgrade assigns topic IDs and keeps the cluster ID.
 	w.Write(start("3.9", "own"))

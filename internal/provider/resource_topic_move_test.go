@@ -14,36 +14,36 @@ import (
 )
 
 // What is not a topic of a known provider is refused, and never becomes a topic without a name.
-func TestMove_RefusesOtherResources(t *testing.T) {
+func TestMove_RejectsUnsupportedSources(t *testing.T) {
 	t.Parallel()
 	server, _ := schemas(t)
 	for kind, state := range map[string]string{
 		"kafka_acl": `{"name": "t"}`, "kafka_topic": `{"topic": "t"}`, "confluent_kafka_topic": `{"topic_name": null}`,
 	} {
-		answer, err := server.MoveResourceState(t.Context(), &tfprotov6.MoveResourceStateRequest{
+		response, err := server.MoveResourceState(t.Context(), &tfprotov6.MoveResourceStateRequest{
 			SourceTypeName: kind, SourceState: &tfprotov6.RawState{JSON: []byte(state)}, TargetTypeName: topicKind,
 		})
-		if err != nil || len(answer.Diagnostics) != 1 || answer.TargetState != nil {
-			t.Errorf("%s %s: %v %+v", kind, state, err, answer)
+		if err != nil || len(response.Diagnostics) != 1 || response.TargetState != nil {
+			t.Errorf("%s %s: %v %+v", kind, state, err, response)
 		}
 	}
 }
 
 // With two moved blocks in a row, the second one moves what the first has made.
-func TestMove_GoesOn(t *testing.T) {
+func TestMove_SupportsChainedMovedBlocks(t *testing.T) {
 	t.Parallel()
 	server, _ := schemas(t)
-	answer, err := server.MoveResourceState(t.Context(), &tfprotov6.MoveResourceStateRequest{
+	response, err := server.MoveResourceState(t.Context(), &tfprotov6.MoveResourceStateRequest{
 		SourceTypeName: topicKind, SourceState: &tfprotov6.RawState{JSON: []byte(`{"name": "t"}`)},
 		TargetTypeName: topicKind,
 	})
-	if err != nil || len(answer.Diagnostics) != 0 || answer.TargetState == nil {
-		t.Errorf("%v %+v", err, answer)
+	if err != nil || len(response.Diagnostics) != 0 || response.TargetState == nil {
+		t.Errorf("%v %+v", err, response)
 	}
 }
 
 // The command writes each block into the module that declares the resource, where it covers all callers.
-func TestMove_CommandOfTheGuide(t *testing.T) {
+func TestMove_MigrationGuideCommand(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	err := os.CopyFS(dir, fstest.MapFS{
@@ -109,16 +109,16 @@ func TestMove_KeepsPasswordsAndRates(t *testing.T) {
 		},
 	} {
 		for range 2 {
-			answer, err := server.MoveResourceState(t.Context(), &tfprotov6.MoveResourceStateRequest{
+			response, err := server.MoveResourceState(t.Context(), &tfprotov6.MoveResourceStateRequest{
 				SourceTypeName: test.from, TargetTypeName: test.to,
 				SourceState: &tfprotov6.RawState{JSON: []byte(test.state)},
 			})
-			if err != nil || len(answer.Diagnostics) != 0 {
-				t.Fatalf("%s: %v %+v", test.from, err, answer)
+			if err != nil || len(response.Diagnostics) != 0 {
+				t.Fatalf("%s: %v %+v", test.from, err, response)
 			}
 			kind := schemas.ResourceSchemas[test.to].ValueType()
-			want := known((&tfprotov6.RawState{JSON: []byte(test.want)}).Unmarshal(kind))
-			if got := known(answer.TargetState.Unmarshal(kind)); !got.Equal(want) {
+			want := must((&tfprotov6.RawState{JSON: []byte(test.want)}).Unmarshal(kind))
+			if got := must(response.TargetState.Unmarshal(kind)); !got.Equal(want) {
 				t.Errorf("%s %s: %s, want %s", test.from, test.state, got, want)
 			}
 			test.from, test.state = test.to, test.want

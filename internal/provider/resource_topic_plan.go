@@ -69,7 +69,7 @@ func newTopicPlanner(
 		resp.Diagnostics.Append(req.Config.Get(ctx, &p.config)...)
 	}
 
-	p.replaced = secondCallOfReplacement(ctx, req, resp)
+	p.replaced = isReplacementCreate(ctx, req, resp)
 	p.cluster, p.clusterErr = s.open(ctx)
 	return p
 }
@@ -226,7 +226,7 @@ func (p *topicPlanner) priorTopic() *plan.Topic {
 	}
 
 	wanted, _ := settingsOf(p.config.Config)
-	return p.cluster.Held(name, func(key string) bool { return managesAfterAdoption(key, wanted) })
+	return p.cluster.ExistingTopic(name, func(key string) bool { return managesAfterAdoption(key, wanted) })
 }
 
 // register makes the change visible to the other resources of the plan, and rejects conflicts with them.
@@ -253,19 +253,19 @@ func (p *topicPlanner) register(change plan.Change) []problem.Problem {
 func (p *topicPlanner) checkReassignment(ctx context.Context) []problem.Problem {
 	s, c, state := p.session, p.cluster, p.state
 	name, factor := state.name(), state.ReplicationFactor.ValueInt64()
-	if factor <= 0 || c.snapshot.Topics[name].MostReplicas == factor || s.applies() {
+	if factor <= 0 || c.snapshot.Topics[name].MaxReplicas == factor || s.applies() {
 		return nil
 	}
 
-	moves, _ := s.client.Moves(ctx) // the principal may lack permission to list them
-	for _, move := range moves[name] {
-		if target := len(move.Target); int64(target) != factor {
+	reassignments, _ := s.client.Reassignments(ctx) // the principal may lack permission to list them
+	for _, reassignment := range reassignments[name] {
+		if target := len(reassignment.Target); int64(target) != factor {
 			return []problem.Problem{problem.Warnf("replication_factor", "Partition reassignment is still in progress",
 				"Topic %q is being reassigned to %d replicas. To wait, apply replication_factor = %[2]d.\n"+
 					"To cancel the reassignment, list its partitions in FILE and run the tool:\n"+
 					`  {"version": 1, "partitions": [{"topic": %[1]q, "partition": %[3]d, "replicas": [%[4]d]}]}`+"\n"+
 					"  kafka-reassign-partitions.sh --bootstrap-server HOST --cancel --reassignment-json-file FILE",
-				name, target, move.Partition, move.Target[0])}
+				name, target, reassignment.Partition, reassignment.Target[0])}
 		}
 	}
 

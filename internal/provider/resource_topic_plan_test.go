@@ -25,7 +25,7 @@ func TestTopicConfig_IgnoresEquivalentValues(t *testing.T) {
 	w.Plan(tftest.NoChanges)
 	w.Converge(configured(`"min.cleanable.dirty.ratio" = 0.5, "retention.ms" = 604800001,
 		"segment.bytes" = "1073741824", "cleanup.policy" = "compact,delete"`))
-	sets(t, fake, "t", map[string]string{
+	expectOverrides(t, fake, "t", map[string]string{
 		"min.cleanable.dirty.ratio": "0.50", "retention.ms": "604800001",
 		"segment.bytes": "1073741824", "cleanup.policy": "delete, compact",
 	})
@@ -45,7 +45,7 @@ func TestTopicRead_ShowsDriftAndKeepsSpelling(t *testing.T) {
 		`- "max.message.bytes" = "2097164"`)
 	drifted.Omits(t, "dirty.ratio")
 	w.Apply(tftest.Success)
-	sets(t, fake, "t", map[string]string{"min.cleanable.dirty.ratio": "0.5", "retention.ms": "1000"})
+	expectOverrides(t, fake, "t", map[string]string{"min.cleanable.dirty.ratio": "0.5", "retention.ms": "1000"})
 	w.ExpectState(topicT, map[string]string{
 		"config": `{"flush.ms":null,"min.cleanable.dirty.ratio":"0.50","retention.ms":"1000"}`,
 	})
@@ -129,10 +129,10 @@ func TestTopicConfig_SensitiveValuesNeverDrift(t *testing.T) {
 		"vendor.secret": "changed by hand", "vendor.token": "somebody else's", "retention.ms": "2000",
 	}
 
-	sets(t, fake, "t", want)
+	expectOverrides(t, fake, "t", want)
 	w.Converge(configured(`"vendor.secret" = "s4", "retention.ms" = 2000`))
 	want["vendor.secret"] = "s4"
-	sets(t, fake, "t", want)
+	expectOverrides(t, fake, "t", want)
 }
 
 // unknownTopics are four topics of 5020581888 bytes each. Each has a different value that is unknown at plan time.
@@ -169,7 +169,7 @@ func TestTopic_ChecksUnknownValuesDuringApply(t *testing.T) {
 	w := tftest.WithProvider(t, eventStreams(fake, 22313697280, ""))
 	w.Write(unknownTopics)
 	planned := w.Plan(tftest.Changes)
-	planned.Contains(t, "+ reserved_bytes = (known after apply)", "Warning: "+titleNotJudged)
+	planned.Contains(t, "+ reserved_bytes = (known after apply)", "Warning: "+titleDeferred)
 	planned.Omits(t, "Error")
 	w.Converge(unknownTopics)
 	w.ExpectState("kafkastorage_topic.map", map[string]string{"reserved_bytes": "5020581888"})
@@ -178,9 +178,9 @@ func TestTopic_ChecksUnknownValuesDuringApply(t *testing.T) {
 	w = tftest.WithProvider(t, eventStreams(fake, 22313697279, ""))
 	w.Write(unknownTopics)
 	w.Plan(tftest.Changes)
-	refused := w.Apply(tftest.Failure)
-	refused.Contains(t, "Error: "+titleLimit, "5020581887 bytes are available")
-	refused.Omits(t, "inconsistent")
+	rejected := w.Apply(tftest.Failure)
+	rejected.Contains(t, "Error: "+titleLimit, "5020581887 bytes are available")
+	rejected.Omits(t, "inconsistent")
 	if fake.Has("partitions") && fake.Has("setting") && fake.Has("map") && fake.Has("name-3") {
 		t.Error("the topic was created before the check")
 	}
@@ -212,7 +212,7 @@ func TestTopicConfig_RespellingWithAnotherChange(t *testing.T) {
 // The error for a fraction must point at the configuration instead of reporting a provider bug.
 func TestWholeNumbers(t *testing.T) {
 	t.Parallel()
-	for configuration, says := range map[string][]string{
+	for configuration, wantText := range map[string][]string{
 		"provider \"kafkastorage\" {\n  storage_quota {\n    capacity_bytes = 10 / 4\n    limit_percent = 87.5\n" +
 			"  }\n}\n" + topic("t", 1, ""): {
 			"storage_quota.capacity_bytes = 2.5.", "storage_quota.limit_percent = 87.5.",
@@ -239,10 +239,10 @@ data "kafkastorage_reserved_storage" "t" {
 		},
 	} {
 		got := tftest.NewWorkspace(t, configuration).MustRun(tftest.Failure, "validate", "-no-color")
-		got.Contains(t, says...)
+		got.Contains(t, wantText...)
 		n := got.Count("Error: Value must be a whole number") + got.Count("Error: Value is too large")
-		if n != len(says) || got.Count("Error:") != n {
-			t.Errorf("want %d errors:\n%s", len(says), got.Text)
+		if n != len(wantText) || got.Count("Error:") != n {
+			t.Errorf("want %d errors:\n%s", len(wantText), got.Text)
 		}
 	}
 
@@ -262,7 +262,7 @@ provider "kafkastorage" {
   storage_quota {}
 }
 `)
-	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleNotJudged)
+	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleDeferred)
 }
 
 // An unknown capacity defers only the storage check.
@@ -278,7 +278,7 @@ func TestTopic_UnknownCapacity(t *testing.T) {
 	w.ExpectError(topic("__consumer_offsets", 1, ""), titleInternal)
 
 	w.Write(topic("new", 3, ""))
-	w.Plan(tftest.Changes).Contains(t, "+ reserved_bytes = 5020581888", "Warning: "+titleNotJudged)
+	w.Plan(tftest.Changes).Contains(t, "+ reserved_bytes = 5020581888", "Warning: "+titleDeferred)
 	w.Apply(tftest.Failure).Contains(t, "Error: "+titleLimit)
 	if fake.Has("new") {
 		t.Error("created beyond the limit")
@@ -364,9 +364,9 @@ func TestTopicPlan_ReportsBrokerRejections(t *testing.T) {
 		exists                 bool
 	}{
 		{"CreateTopics", "POLICY_VIOLATION", "flush.ms must be 6", titlePolicy, `"flush.ms" = 7`, 1, false},
-		{"CreateTopics", "INVALID_CONFIG", "Not together", titleRefused, "config = {", 1, false},
+		{"CreateTopics", "INVALID_CONFIG", "Not together", titleRejected, "config = {", 1, false},
 		{"IncrementalAlterConfigs", "POLICY_VIOLATION", "flush.ms: not yours", titlePolicy, `"flush.ms" = 7`, 1, true},
-		{"CreatePartitions", "INVALID_PARTITIONS", "no more", titleRefused, "partitions = 2", 2, true},
+		{"CreatePartitions", "INVALID_PARTITIONS", "no more", titleRejected, "partitions = 2", 2, true},
 	} {
 		if c.exists {
 			w.Write(configured(`"retention.ms" = 5`))
@@ -399,15 +399,15 @@ func TestTopicPlan_ReportsMissingPermissions(t *testing.T) {
 	} {
 		t.Run(missing, func(t *testing.T) {
 			t.Parallel()
-			onCluster := kafkatest.Right{Operation: "DescribeConfigs"}
-			rights := append(kafkatest.RightsOn("*", "Describe", "DescribeConfigs"), onCluster)
+			onCluster := kafkatest.Permission{Operation: "DescribeConfigs"}
+			permissions := append(kafkatest.PermissionsOn("*", "Describe", "DescribeConfigs"), onCluster)
 			for _, operation := range []string{"Create", "Alter", "AlterConfigs", "Delete"} {
 				if missing != "all" && operation != missing {
-					rights = append(rights, kafkatest.RightsOn("*", operation)...)
+					permissions = append(permissions, kafkatest.PermissionsOn("*", operation)...)
 				}
 			}
 
-			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Rights: rights})
+			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Permissions: permissions})
 			fake.CreateTopic(t, "t", 1, nil)
 			fake.CreateTopic(t, "gone", 1, nil)
 			w := tftest.WithProvider(t, plainKafka(fake))
@@ -418,8 +418,8 @@ func TestTopicPlan_ReportsMissingPermissions(t *testing.T) {
 			changed := configured(`"retention.ms" = 5`) + topic("new", 1, "")
 			if missing == "all" {
 				w.Write(changed)
-				said := w.Plan(tftest.Changes)
-				said.Omits(t, "Error", "authorized", "kafka-acls.sh", titleDeletesData) // both are empty
+				reported := w.Plan(tftest.Changes)
+				reported.Omits(t, "Error", "authorized", "kafka-acls.sh", titleDeletesData) // both are empty
 				return
 			}
 

@@ -21,7 +21,7 @@ func TestRealTopic_Lifecycle(t *testing.T) {
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
 	w.Converge(minimalTopic)
-	c.sets("t", map[string]string{})
+	c.expectOverrides("t", map[string]string{})
 	w.ExpectState(topicT, map[string]string{
 		"partitions": "1", "replication_factor": "3", "config": "null", "reserved_bytes": "5020581888",
 	})
@@ -68,11 +68,11 @@ func TestRealTopic_PreventsAccidentalDeletion(t *testing.T) {
 	c.do(func(ctx context.Context) error { return c.client.Delete(ctx, "t") })
 	c.create(kafkatest.RealTopic{Name: "t", Partitions: 1})
 	_, id := c.describe("t")
-	w.MustRun(tftest.Failure, "apply", "-no-color", "-input=false", "saved").Contains(t, titleAnother)
-	w.Apply(tftest.Success).Contains(t, titleAnother, "1 changed")
+	w.MustRun(tftest.Failure, "apply", "-no-color", "-input=false", "saved").Contains(t, titleIdentityMismatch)
+	w.Apply(tftest.Success).Contains(t, titleIdentityMismatch, "1 changed")
 
 	w.Write(topicAt("renamed", "t", 1, ""))
-	w.Apply(tftest.Failure).Contains(t, titleTwice)
+	w.Apply(tftest.Failure).Contains(t, titleNameConflict)
 	if _, now := c.describe("t"); now != id {
 		t.Errorf("the topic %s is now %q", id, now)
 	}
@@ -94,14 +94,14 @@ func TestRealTopic_RejectsNewPartitionsDuringReassignment(t *testing.T) {
 	}
 
 	away := 1 + placed[0].Replicas[0]%3
-	c.do(func(ctx context.Context) error { return c.client.BeginMove(ctx, "t", away) })
-	w.ExpectError(topic("t", 3, one), titleOthersMove)
+	c.do(func(ctx context.Context) error { return c.client.BeginReassignment(ctx, "t", away) })
+	w.ExpectError(topic("t", 3, one), titleAlreadyReassigning)
 	c.do(func(ctx context.Context) error { // what Kafka does without the check
 		_, err := c.Admin(t).CreatePartitions(ctx, 1, "t")
 		return err
 	})
 
-	c.do(func(ctx context.Context) error { return c.client.CancelMove(ctx, "t") })
+	c.do(func(ctx context.Context) error { return c.client.CancelReassignment(ctx, "t") })
 	c.do(func(ctx context.Context) error {
 		replicas, err := c.client.Replicas(ctx, "t")
 		if len(replicas) != 2 || len(replicas[0].Replicas) != 1 || len(replicas[1].Replicas) != 2 {
@@ -117,9 +117,9 @@ func TestRealTopic_BrokerRejectionsFailPlan(t *testing.T) {
 	w := tftest.WithProvider(t, plainKafka(c))
 	w.ExpectError(configured(`"retention.byte" = 5`), titleUnknownSetting, "retention.bytes")
 	w.ExpectError(configured(`"message.format.version" = 1`), titleUnknownSetting)
-	w.ExpectError(configured(`"min.compaction.lag.ms" = 2000, "max.compaction.lag.ms" = 1000`), titleRefused,
+	w.ExpectError(configured(`"min.compaction.lag.ms" = 2000, "max.compaction.lag.ms" = 1000`), titleRejected,
 		"INVALID_CONFIG")
-	w.ExpectError(configured(`"flush.messages" = 0`), titleRefused, "INVALID_CONFIG")
+	w.ExpectError(configured(`"flush.messages" = 0`), titleRejected, "INVALID_CONFIG")
 	w.Converge(topicAt("t", "stock.levels", 1, ""))
 	w.ExpectError(topicAt("t", "stock.levels", 1, "")+topicAt("u", "stock_levels", 1, ""), titleCollide)
 

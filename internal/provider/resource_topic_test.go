@@ -33,17 +33,17 @@ func TestTopic_Lifecycle(t *testing.T) {
 	w.ExpectState(topicT, map[string]string{
 		"id": `"t"`, "config": "null", "partitions": "1", "replication_factor": "3", "reserved_bytes": "5020581888",
 	})
-	sets(t, fake, "t", nil)
+	expectOverrides(t, fake, "t", nil)
 
 	w.Converge(configured(`"retention.bytes" = 104857600, "segment.ms" = 300000`))
 	w.Write(topic("t", 4, `config = { "retention.bytes" = 53687091200 }`))
 	// The reservation grows from 3 × 662700032 to 4 × 3 × 56342085632, even without a refresh.
 	w.Plan(tftest.Changes, "-refresh=false").Contains(t, "1 to change, 0 to destroy", "1988100096 -> 676105027584",
-		`- "segment.ms" = "300000"`, "Warning: "+titleKeysMove)
+		`- "segment.ms" = "300000"`, "Warning: "+titleKeyOrdering)
 	w.Apply(tftest.Success)
-	sets(t, fake, "t", map[string]string{"retention.bytes": "53687091200"})
+	expectOverrides(t, fake, "t", map[string]string{"retention.bytes": "53687091200"})
 	w.Converge(minimalTopic) // omitting partitions keeps all 4
-	sets(t, fake, "t", nil)
+	expectOverrides(t, fake, "t", nil)
 	w.Destroy(tftest.Success)
 	if fake.Has("t") {
 		t.Error("the topic still exists after destroy")
@@ -143,11 +143,11 @@ func TestTopicCreate_RejectsDuplicateOrExistingName(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
-	w.ExpectError(topic("t", 2, "")+topicAt("twin", "t", 2, ""), titleTwice, `"t"`)
+	w.ExpectError(topic("t", 2, "")+topicAt("twin", "t", 2, ""), titleNameConflict, `"t"`)
 	fake.CreateTopic(t, "t", 2, map[string]string{"retention.ms": "5"})
 	w.Write(topic("t", 2, `config = { "retention.ms" = 6 }`))
 	w.Apply(tftest.Failure).Contains(t, "Error: "+titleExists, "import {")
-	sets(t, fake, "t", map[string]string{"retention.ms": "5"})
+	expectOverrides(t, fake, "t", map[string]string{"retention.ms": "5"})
 }
 
 // The provider's deletion_protection is the default for topics that do not set their own.
@@ -202,30 +202,30 @@ func TestTopic_Adoption(t *testing.T) {
 	})
 	const settings = `config = { "retention.ms" = 700000 }`
 	w.Write(topic("t", 3, settings))
-	w.Plan(tftest.Changes).Contains(t, titleLoses, `"segment.ms" = "600000"`)
+	w.Plan(tftest.Changes).Contains(t, titleLosesSettings, `"segment.ms" = "600000"`)
 	w.Apply(tftest.Failure)
 	if values := w.StateOf(topicT); values != nil {
 		t.Errorf("state: %v", values)
 	}
 	remove()
 	w.Converge(topic("t", 3, settings))
-	sets(t, fake, "t", map[string]string{"retention.ms": "700000"})
+	expectOverrides(t, fake, "t", map[string]string{"retention.ms": "700000"})
 }
 
 // reassignableTopic applies a topic with one replica on a fake cluster that supports reassignments. Partition 0 is on
 // broker 0,
 // and partition 1 on broker 1.
-func reassignableTopic(t *testing.T) (*tftest.Workspace, *kafkatest.FakeMoves) {
+func reassignableTopic(t *testing.T) (*tftest.Workspace, *kafkatest.FakeReassignments) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	moves := fake.Moves(t)
+	reassignments := fake.Reassignments(t)
 	w := tftest.WithProvider(t, plainKafka(fake))
 
 	w.Write(replicated(1, ""))
 	w.Apply(tftest.Success)
-	moves.Place("t", 0, 0)
-	moves.Place("t", 1, 1)
-	return w, moves
+	reassignments.Place("t", 0, 0)
+	reassignments.Place("t", 1, 1)
+	return w, reassignments
 }
 
 // replicated is a topic of two partitions with a replication factor.
@@ -235,13 +235,13 @@ func replicated(factor int, more string) string {
 
 func TestTopicReplicas_ChangeInPlace(t *testing.T) {
 	t.Parallel()
-	w, moves := reassignableTopic(t)
+	w, reassignments := reassignableTopic(t)
 	before := w.StateOf(topicT)
 	w.ExpectError(replicated(4, ""), titleReplicas, "at most 3")
 	for _, factor := range []int{3, 2} {
 		w.Converge(replicated(factor, ""))
-		if len(moves.Replicas("t", 0)) != factor || len(moves.Replicas("t", 1)) != factor {
-			t.Errorf("%d: on %v and %v", factor, moves.Replicas("t", 0), moves.Replicas("t", 1))
+		if len(reassignments.Replicas("t", 0)) != factor || len(reassignments.Replicas("t", 1)) != factor {
+			t.Errorf("%d: on %v and %v", factor, reassignments.Replicas("t", 0), reassignments.Replicas("t", 1))
 		}
 	}
 
@@ -254,18 +254,19 @@ func TestTopicReplicas_ChangeInPlace(t *testing.T) {
 // begin.
 func TestTopicReplicas_ReassignmentIsNotDrift(t *testing.T) {
 	t.Parallel()
-	w, moves := reassignableTopic(t)
-	moves.Last(-1)
-	moves.Begin("t", 0, 2)
+	w, reassignments := reassignableTopic(t)
+	reassignments.Last(-1)
+	reassignments.Begin("t", 0, 2)
 	w.Plan(tftest.NoChanges)
-	moves.Begin("t", 1, 2)
+	reassignments.Begin("t", 1, 2)
 	w.Plan(tftest.NoChanges)
 
 	w.Write(replicated(3, ""))
-	w.Apply(tftest.Failure).Contains(t, titleOthersMove)
-	w.ExpectError(topic("t", 3, "replication_factor = 1"), titleOthersMove) // new partitions would get two replicas
-	moves.Place("t", 0, 0, 1)
-	moves.Place("t", 1, 1, 2)
+	w.Apply(tftest.Failure).Contains(t, titleAlreadyReassigning)
+	// New partitions would get two replicas.
+	w.ExpectError(topic("t", 3, "replication_factor = 1"), titleAlreadyReassigning)
+	reassignments.Place("t", 0, 0, 1)
+	reassignments.Place("t", 1, 1, 2)
 
 	w.Write(replicated(1, ""))
 	w.Plan(tftest.Changes).Contains(t, "~ replication_factor = 2 -> 1")
@@ -287,7 +288,7 @@ func TestTopic_InDifferentClusterIsKeptUntilAdopted(t *testing.T) {
 		w.Write(configuration)
 		for _, option := range []string{"-refresh=true", "-refresh=false"} {
 			got := w.Destroy(tftest.Failure, option)
-			got.Contains(t, "Error: "+titleAnother)
+			got.Contains(t, "Error: "+titleIdentityMismatch)
 			if n := got.Count("terraform state rm"); n != 1 {
 				t.Errorf("the fix appears %d times:\n%s", n, got.Text)
 			}
@@ -295,9 +296,9 @@ func TestTopic_InDifferentClusterIsKeptUntilAdopted(t *testing.T) {
 	}
 
 	w.Write(topicAt("t", "new", 1, "") + topic("u", 1, ""))
-	w.Plan(tftest.Failure).Contains(t, "Error: "+titleAnother)
+	w.Plan(tftest.Failure).Contains(t, "Error: "+titleIdentityMismatch)
 	w.Write(both)
-	w.Apply(tftest.Failure, "-replace="+topicT).Contains(t, "Error: "+titleAnother)
+	w.Apply(tftest.Failure, "-replace="+topicT).Contains(t, "Error: "+titleIdentityMismatch)
 	if !second.Has("t") || !second.Has("u") {
 		t.Fatal("a topic of the second cluster is gone")
 	}
@@ -320,8 +321,8 @@ func TestTopicPlan_RejectsStaleSavedPlan(t *testing.T) {
 	apply := func() tftest.Result { return w.MustRun(tftest.Failure, "apply", "-no-color", "-input=false", "saved") }
 	for name, way := range map[string]struct{ configuration, option, title string }{
 		"update":  {topic("t", 2, ""), "-refresh=true", titleOutdated},
-		"destroy": {topic("t", 1, ""), "-destroy", titleAnother},
-		"removal": {"", "-refresh=true", titleAnother},
+		"destroy": {topic("t", 1, ""), "-destroy", titleIdentityMismatch},
+		"removal": {"", "-refresh=true", titleIdentityMismatch},
 	} {
 		w.Write(way.configuration)
 		w.Plan(tftest.Changes, way.option, "-out=saved")
@@ -336,7 +337,7 @@ func TestTopicPlan_RejectsStaleSavedPlan(t *testing.T) {
 		}
 
 		w.Write(topic("t", 1, ""))
-		w.Apply(tftest.Success).Contains(t, "Warning: "+titleAnother)
+		w.Apply(tftest.Success).Contains(t, "Warning: "+titleIdentityMismatch)
 		w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	}
 
@@ -344,7 +345,7 @@ func TestTopicPlan_RejectsStaleSavedPlan(t *testing.T) {
 	w.Plan(tftest.Changes, "-out=saved")
 	alter(t, fake, "t", map[string]string{"retention.bytes": "5"})
 	apply().Contains(t, titleOutdated, `Topic "t" now has "retention.bytes" = "5"`)
-	sets(t, fake, "t", map[string]string{"retention.bytes": "5"})
+	expectOverrides(t, fake, "t", map[string]string{"retention.bytes": "5"})
 	w.Plan(tftest.Changes, "-out=saved")
 	if err := fake.Cluster.DeleteTopic("t"); err != nil {
 		t.Fatal(err)
@@ -371,10 +372,10 @@ func TestTopicRead_KeepsTopicMissingFromOneBroker(t *testing.T) {
 // completes.
 func TestTopicReplicas_ResumesAfterInterruption(t *testing.T) {
 	t.Parallel()
-	w, moves := reassignableTopic(t)
-	moves.Last(-1)
+	w, reassignments := reassignableTopic(t)
+	reassignments.Last(-1)
 	begun := make(chan struct{})
-	moves.OnMove(sync.OnceFunc(func() { close(begun) }))
+	reassignments.OnBegin(sync.OnceFunc(func() { close(begun) }))
 
 	w.Write(replicated(2, ""))
 	applied := w.Start("apply", "-no-color", "-input=false", "-auto-approve")
@@ -388,14 +389,14 @@ func TestTopicReplicas_ResumesAfterInterruption(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	applied.Wait().Contains(t, titleMoving)
+	applied.Wait().Contains(t, titleReassigning)
 	w.ExpectState(topicT, map[string]string{"replication_factor": "1"})
 	w.Write(replicated(1, ""))
-	w.Plan(tftest.NoChanges).Contains(t, "Warning: "+titleMoving, "being reassigned to 2 replicas", "--cancel")
+	w.Plan(tftest.NoChanges).Contains(t, "Warning: "+titleReassigning, "being reassigned to 2 replicas", "--cancel")
 
 	w.Write(replicated(2, `timeouts = { update = "1s" }`))
-	w.Apply(tftest.Failure).Contains(t, titleMoving)
-	moves.Last(1)
+	w.Apply(tftest.Failure).Contains(t, titleReassigning)
+	reassignments.Last(1)
 	w.Converge(replicated(2, ""))
 }
 
@@ -476,7 +477,7 @@ func TestTopicCreate_SavesStateWhenInterrupted(t *testing.T) {
 			t.Errorf("an interrupted apply succeeded:\n%s", got.Text)
 		}
 
-		got.Omits(t, titleRefused)
+		got.Omits(t, titleRejected)
 		w.ExpectState(topicT, map[string]string{"name": `"t"`, "partitions": "3"})
 		w.Apply(tftest.Success)
 		w.Plan(tftest.NoChanges)
@@ -564,9 +565,9 @@ func TestTopicUpdate_SavesPartialState(t *testing.T) {
 	w.Plan(tftest.Changes).Contains(t, "~ partitions = 1 -> 3")
 	w.Apply(tftest.Success)
 
-	stop := fake.Lie("t")
+	stop := fake.DiscardSettings("t")
 	w.Write(topic("t", 3, `config = { "retention.ms" = 3000 }`))
-	w.Apply(tftest.Failure).Contains(t, titleNotKept, `"3000"`, `"2000"`)
+	w.Apply(tftest.Failure).Contains(t, titleNotStored, `"3000"`, `"2000"`)
 	w.ExpectState(topicT, map[string]string{"config": `{"retention.ms":"2000"}`})
 	stop()
 	w.Converge(topic("t", 3, `config = { "retention.ms" = 3000 }`))
@@ -578,9 +579,9 @@ func TestTopicCreate_DiscardedSettingDoesNotTaint(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
 
-	stop := fake.Lie("t")
+	stop := fake.DiscardSettings("t")
 	w.Write(configured(`"retention.ms" = 3000`))
-	w.Apply(tftest.Success).Contains(t, "Warning: "+titleNotKept)
+	w.Apply(tftest.Success).Contains(t, "Warning: "+titleNotStored)
 	stop()
 	w.Plan(tftest.Changes).Contains(t, "0 to add, 1 to change, 0 to destroy")
 	w.Converge(configured(`"retention.ms" = 3000`))

@@ -46,7 +46,7 @@ func (v *brokerValidator) validateCreate(ctx context.Context, c *cluster, change
 		}
 	}
 
-	err := client.ProbeCreate(ctx, newTopic(change.After))
+	err := client.ValidateCreate(ctx, newTopic(change.After))
 	if err == nil || kafka.IsTopicExists(err) { // the same plan may delete the existing topic first
 		return nil
 	}
@@ -78,11 +78,11 @@ func (v *brokerValidator) validateUpdate(ctx context.Context, c *cluster, change
 // explain converts the error of a validate-only request to problems.
 func (v *brokerValidator) explain(err error, verb string, change plan.Change) []problem.Problem {
 	var rejected *kafka.Error
-	var moving *kafka.MovingError
+	var reassigning *kafka.ReassigningError
 	switch {
-	case kafka.IsUnanswered(err):
+	case kafka.IsInconclusive(err):
 		return v.notValidated(err)
-	case !errors.As(err, &rejected) && !errors.As(err, &moving):
+	case !errors.As(err, &rejected) && !errors.As(err, &reassigning):
 		return v.session.reporter.connectionFailure(err)
 	case rejected != nil && rejected.Code == "INVALID_TOPIC_EXCEPTION":
 		return []problem.Problem{problem.Warnf("name", "Topic name collides with an existing topic",
@@ -128,11 +128,11 @@ func checkIgnoredSettings(c *cluster, change plan.Change) []problem.Problem {
 func (v *brokerValidator) validateStep(ctx context.Context, name string, step plan.Step) error {
 	switch {
 	case step.Partitions > 0:
-		return v.session.client.ProbePartitions(ctx, name, step.Partitions)
+		return v.session.client.ValidatePartitions(ctx, name, step.Partitions)
 	case step.ReplicationFactor > 0:
-		return v.session.client.ProbeReplicas(ctx, name)
+		return v.session.client.ValidateReplicas(ctx, name)
 	}
-	return v.session.client.ProbeChange(ctx, name, step.Settings)
+	return v.session.client.ValidateChange(ctx, name, step.Settings)
 }
 
 // validateSettings validates a config change of the tiered storage resource.
@@ -143,11 +143,11 @@ func (v *brokerValidator) validateSettings(
 		return v.notValidated(nil)
 	}
 
-	err := v.session.client.ProbeChange(ctx, name, settings)
+	err := v.session.client.ValidateChange(ctx, name, settings)
 	switch {
 	case err == nil:
 		return nil
-	case kafka.IsUnanswered(err):
+	case kafka.IsInconclusive(err):
 		return v.notValidated(err)
 	}
 

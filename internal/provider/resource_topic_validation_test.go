@@ -51,9 +51,9 @@ func TestValidation_StopsWhenThrottled(t *testing.T) {
 	w.Env["TF_CLI_ARGS_plan"] = "-parallelism=1"
 	remove := fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "THROTTLING_QUOTA_EXCEEDED"})
 	got := w.Plan(tftest.Changes)
-	asked, told := remove(), got.Count("Warning: "+titleNotValidated)
-	if asked > 2 || told != 1 { // one request reads the defaults
-		t.Errorf("%d requests and %d warnings:\n%s", asked, told, got.Text)
+	requests, warnings := remove(), got.Count("Warning: "+titleNotValidated)
+	if requests > 2 || warnings != 1 { // one request reads the defaults
+		t.Errorf("%d requests and %d warnings:\n%s", requests, warnings, got.Text)
 	}
 
 	got.Contains(t, "controller_mutation_rate")
@@ -62,16 +62,16 @@ func TestValidation_StopsWhenThrottled(t *testing.T) {
 // A missing Create permission must fail the plan even on an empty cluster, unless the credentials are read-only.
 func TestValidation_DetectsMissingCreatePermission(t *testing.T) {
 	t.Parallel()
-	onCluster := kafkatest.Right{Operation: "DescribeConfigs"}
-	reads := append(kafkatest.RightsOn("*", "Describe", "DescribeConfigs"), onCluster)
+	onCluster := kafkatest.Permission{Operation: "DescribeConfigs"}
+	reads := append(kafkatest.PermissionsOn("*", "Describe", "DescribeConfigs"), onCluster)
 	for _, exists := range []bool{false, true} {
 		for _, writes := range []bool{false, true} {
-			rights := slices.Clone(reads)
+			permissions := slices.Clone(reads)
 			if writes {
-				rights = append(rights, kafkatest.RightsOn("new", "Alter", "AlterConfigs", "Delete")...)
+				permissions = append(permissions, kafkatest.PermissionsOn("new", "Alter", "AlterConfigs", "Delete")...)
 			}
 
-			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Rights: rights})
+			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Permissions: permissions})
 			if exists {
 				fake.CreateTopic(t, "foreign", 1, nil)
 			}
@@ -93,8 +93,9 @@ func TestValidation_AllOnClusterAllowsDeletionInKRaft(t *testing.T) {
 		version, onCluster string
 		warnings           int
 	}{{"3.9", "All", 0}, {"3.9", "Alter", 1}, {"2.8", "All", 1}} {
-		rights := append(kafkatest.RightsOn("*", "Alter", "AlterConfigs"), kafkatest.Right{Operation: tt.onCluster})
-		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Version: tt.version, Rights: rights})
+		permissions := append(kafkatest.PermissionsOn("*", "Alter", "AlterConfigs"),
+			kafkatest.Permission{Operation: tt.onCluster})
+		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Version: tt.version, Permissions: permissions})
 		fake.CreateTopic(t, "t", 1, nil)
 		w := tftest.NewWorkspace(t, plainKafka(fake)+topic("t", 1, ""))
 		importTopic(w, "t")

@@ -50,10 +50,10 @@ func TestServer_GivesAdviceAtPlanOnly(t *testing.T) {
 		}
 
 		short := topicSpec{partitions: 1, replicas: 1, ms: 3_600_000, bytes: -1}
-		answer, err := server.PlanResourceChange(t.Context(),
+		response, err := server.PlanResourceChange(t.Context(),
 			planRequest(t, schema.ResourceSchemas[topicKind], nil, "t", short))
-		if err != nil || len(answer.Diagnostics) != want {
-			t.Errorf("applying %v: %v %+v", applying, err, answer.Diagnostics)
+		if err != nil || len(response.Diagnostics) != want {
+			t.Errorf("applying %v: %v %+v", applying, err, response.Diagnostics)
 		}
 	}
 }

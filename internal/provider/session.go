@@ -53,7 +53,7 @@ type session struct {
 // planned is what the topic resource and the tiered storage resource have planned for one topic.
 type planned struct {
 	topic     *plan.Change
-	tiers     *plan.Tiers
+	tiers     *plan.TieredStorageChange
 	topicKeys []string // tiered settings that the topic's config lists
 	tierKeys  []string // settings that the tiered resource manages
 }
@@ -70,7 +70,7 @@ func newSession(settings providerconfig.Settings, version string, mayBeApplying 
 		topics:        newNameUse(),
 		tiers:         newNameUse(),
 	}
-	s.reporter = &reporter{session: s, told: map[string]bool{}}
+	s.reporter = &reporter{session: s, reported: map[string]bool{}}
 	s.guard = &topicGuard{session: s}
 	s.limiter = &storageLimiter{session: s}
 	s.validator = &brokerValidator{session: s}
@@ -190,10 +190,10 @@ func (s *session) findNow(ctx context.Context, c *cluster, name string) (kafka.T
 	return topic, err == nil, nil
 }
 
-// moving reports whether a reassignment of the topic is in progress. If the request fails, it returns false.
-func (s *session) moving(ctx context.Context, topic string) bool {
-	moves, err := s.client.Moves(ctx)
-	return err == nil && len(moves[topic]) > 0
+// isReassigning reports whether a reassignment of the topic is in progress. If the request fails, it returns false.
+func (s *session) isReassigning(ctx context.Context, topic string) bool {
+	reassignments, err := s.client.Reassignments(ctx)
+	return err == nil && len(reassignments[topic]) > 0
 }
 
 // usage returns a topic's measured size and write rate. They are for display and must not enter planned values.

@@ -42,9 +42,9 @@ func (l *storageLimiter) checkTopic(ctx context.Context, c *cluster, change plan
 	return problems
 }
 
-// checkTiers checks a change of the tiered storage resource.
-func (l *storageLimiter) checkTiers(
-	ctx context.Context, c *cluster, name string, topic *plan.Change, tiers plan.Tiers,
+// checkTieredStorage checks a change of the tiered storage resource.
+func (l *storageLimiter) checkTieredStorage(
+	ctx context.Context, c *cluster, name string, topic *plan.Change, tiers plan.TieredStorageChange,
 ) []problem.Problem {
 	if l.session.settings.LimitUnknown {
 		return l.deferToApply(types.StringValue(name))
@@ -113,7 +113,7 @@ func (l *storageLimiter) newLedger(ctx context.Context, c *cluster) *storagelimi
 }
 
 func (l *storageLimiter) usesDisks() bool {
-	return l.session.settings.Quota.LimitsStorage() && l.session.settings.Platform.Measures()
+	return l.session.settings.Quota.LimitsStorage() && l.session.settings.Platform.HasMeasurableDisks()
 }
 
 // checkCluster warns, once, about conditions under which the disks can fill up whatever the limit rejects.
@@ -143,5 +143,5 @@ func (l *storageLimiter) deferToApply(name types.String) []problem.Problem {
 	}
 	return []problem.Problem{problem.Warnf("name", "Storage limit is checked during apply",
 		"%s depends on values that are not known yet. The apply checks its growth before changing it.",
-		called(name))}
+		topicSubject(name))}
 }

@@ -40,7 +40,7 @@ func (l *storageLimiter) checkInputs(
 func (l *storageLimiter) checkVisibility(
 	ctx context.Context, c *cluster, prefix string, enforcement storagelimit.Enforcement,
 ) []problem.Problem {
-	describesAll, err := l.session.client.SeesAll(ctx, prefix)
+	describesAll, err := l.session.client.MayDescribeAll(ctx, prefix)
 	if err != nil {
 		return l.session.reporter.connectionFailure(err)
 	}
@@ -115,7 +115,7 @@ func (l *storageLimiter) checkCounts(c *cluster, topic string) []problem.Problem
 
 	found := problem.Errorf("name", "Storage limit cannot be checked",
 		"Set partitions and replication_factor on topic %q, or let the provider read the cluster's defaults. %s",
-		topic, c.Login.Grant(problem.Cluster, "DescribeConfigs"))
+		topic, c.Principal.Grant(problem.Cluster, "DescribeConfigs"))
 	if settings.Enforcement == storagelimit.Warn {
 		found.Severity = problem.Warning
 	}

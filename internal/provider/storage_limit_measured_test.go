@@ -152,18 +152,18 @@ func TestMeasured_Totals(t *testing.T) {
 func TestMeasured_ExplainsUnreadableDisks(t *testing.T) {
 	t.Parallel()
 	denied, tooOld := kafkatest.FakeOptions{}, kafkatest.FakeOptions{Version: "3.2"}
-	reader := []kafkatest.Right{{Operation: "DescribeConfigs"}}
+	reader := []kafkatest.Permission{{Operation: "DescribeConfigs"}}
 	for _, operation := range []string{"Describe", "DescribeConfigs", "Create"} {
-		reader = append(reader, kafkatest.Right{Operation: operation, Topic: "*"})
+		reader = append(reader, kafkatest.Permission{Operation: operation, Topic: "*"})
 	}
 
-	denied.Rights = reader
+	denied.Permissions = reader
 	for name, tt := range map[string]struct {
-		options kafkatest.FakeOptions
-		quota   string
-		down    bool
-		code    int
-		says    []string
+		options  kafkatest.FakeOptions
+		quota    string
+		down     bool
+		code     int
+		wantText []string
 	}{
 		"denied": {
 			denied, "", false, tftest.Failure,
@@ -174,7 +174,7 @@ func TestMeasured_ExplainsUnreadableDisks(t *testing.T) {
 		"down": {
 			kafkatest.FakeOptions{},
 			"", true, tftest.Changes,
-			[]string{"Warning: " + titleSilentBrokers, "these brokers: 0."},
+			[]string{"Warning: " + titleUnresponsive, "these brokers: 0."},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -193,7 +193,7 @@ func TestMeasured_ExplainsUnreadableDisks(t *testing.T) {
 			)
 
 			got := w.Plan(tt.code)
-			got.Contains(t, tt.says...)
+			got.Contains(t, tt.wantText...)
 			if n := got.Count("kafka-acls.sh") + got.Count("Set capacity_bytes") + got.Count("these brokers"); n != 1 {
 				t.Errorf("the cause appears %d times:\n%s", n, got.Text)
 			}

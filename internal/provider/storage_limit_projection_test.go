@@ -89,9 +89,9 @@ func TestStorageLimit_DataSourceAgreesWithResources(t *testing.T) {
 
 func TestStorageLimit_WarnsOnceIfSizesCannotBeRead(t *testing.T) {
 	t.Parallel()
-	permissions := kafkatest.RightsOn("*", "Describe", "DescribeConfigs", "Create", "AlterConfigs")
+	permissions := kafkatest.PermissionsOn("*", "Describe", "DescribeConfigs", "Create", "AlterConfigs")
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
-		Rights: append(permissions, kafkatest.Right{Operation: "DescribeConfigs"}),
+		Permissions: append(permissions, kafkatest.Permission{Operation: "DescribeConfigs"}),
 	})
 	w := tftest.WithProvider(t, withQuota(fake, "kafka", 1<<40, ""))
 

@@ -51,7 +51,7 @@ func TestRealStorageLimit_MatchesBrokerPolicy(t *testing.T) {
 	}
 
 	// CreatePartitions bypasses broker policies, so the plan is the only check.
-	if words := c.JudgePartitions(t, "c", 2); words == "" {
+	if words := c.CheckPartitions(t, "c", 2); words == "" {
 		t.Error("the policy's rule allows one more partition")
 	}
 	w.ExpectError(two+topic("c", 2, ""), titleLimit)
@@ -78,9 +78,9 @@ func TestRealStorageLimit_RechecksSavedPlan(t *testing.T) {
 	w.Write(topic("a", 2, "") + topic("b", 2, "depends_on = [kafkastorage_topic.a]"))
 	w.Plan(tftest.Changes, "-out=saved")
 	c.create(kafkatest.RealTopic{Name: "foreign", Partitions: 4})
-	refused := w.MustRun(tftest.Failure, "apply", "-no-color", "-input=false", "saved")
-	refused.Contains(t, "Error: "+titleLimit)
-	refused.Omits(t, "POLICY_VIOLATION")
+	rejected := w.MustRun(tftest.Failure, "apply", "-no-color", "-input=false", "saved")
+	rejected.Contains(t, "Error: "+titleLimit)
+	rejected.Omits(t, "POLICY_VIOLATION")
 	if !c.has("a") || c.has("b") {
 		t.Error("topic a should exist, and topic b should not")
 	}

@@ -45,13 +45,13 @@ func TestStorageLimit_SuggestsLargestValuesThatFit(t *testing.T) {
 	fake.CreateTopic(t, "there", 2, map[string]string{"retention.bytes": "1073741824"})
 	w := tftest.WithProvider(t, eventStreams(fake, 10737418240, ""))
 
-	refused := w.ExpectError(topic("a", 9, gibibyte), titleLimit)
+	rejected := w.ExpectError(topic("a", 9, gibibyte), titleLimit)
 	number := func(pattern string) int {
-		offered := regexp.MustCompile(pattern).FindStringSubmatch(refused.Flat())
-		if offered == nil {
-			t.Fatalf("the error has no suggestion:\n%s", refused.Text)
+		suggested := regexp.MustCompile(pattern).FindStringSubmatch(rejected.Flat())
+		if suggested == nil {
+			t.Fatalf("the error has no suggestion:\n%s", rejected.Text)
 		}
-		n, _ := strconv.Atoi(offered[1])
+		n, _ := strconv.Atoi(suggested[1])
 		return n
 	}
 
@@ -107,13 +107,13 @@ func TestStorageLimit_RejectsNewUnboundedTopic(t *testing.T) {
 	w := tftest.WithProvider(t, head)
 
 	free := topic("a", 3, `config = { "retention.bytes" = -1 }`)
-	refused := w.ExpectError(free, titleUnbounded)
-	offered := regexp.MustCompile(`"retention.bytes" = "(\d+)"`).FindStringSubmatch(refused.Flat())
-	if offered == nil {
-		t.Fatalf("the error suggests no size limit:\n%s", refused.Text)
+	rejected := w.ExpectError(free, titleUnbounded)
+	suggested := regexp.MustCompile(`"retention.bytes" = "(\d+)"`).FindStringSubmatch(rejected.Flat())
+	if suggested == nil {
+		t.Fatalf("the error suggests no size limit:\n%s", rejected.Text)
 	}
 
-	w.Write(topic("a", 3, fmt.Sprintf(`config = { "retention.bytes" = %s }`, offered[1])))
+	w.Write(topic("a", 3, fmt.Sprintf(`config = { "retention.bytes" = %s }`, suggested[1])))
 	w.Plan(tftest.Changes)
 	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "off"
 	w.Write(free)
@@ -136,7 +136,7 @@ func TestStorageLimit_EnvironmentOverridesEnforcement(t *testing.T) {
 	for _, c := range []struct {
 		hcl, env string
 		code     int
-		says     []string
+		wantText []string
 		silent   string
 	}{
 		{"error", "warn", tftest.Changes, []string{"Warning: " + titleLimit, "Warning: " + titleWeakened}, "Error"},
@@ -149,7 +149,7 @@ func TestStorageLimit_EnvironmentOverridesEnforcement(t *testing.T) {
 		w := tftest.NewWorkspace(t, eventStreams(fake, 1<<30, fmt.Sprintf("enforcement = %q", c.hcl))+growing)
 		w.Env["KAFKASTORAGE_ENFORCEMENT"] = c.env
 		got := w.Plan(c.code)
-		got.Contains(t, c.says...)
+		got.Contains(t, c.wantText...)
 		got.Omits(t, c.silent)
 	}
 
@@ -168,10 +168,10 @@ func TestStorageLimit_RejectsGrowthIfTopicsAreHidden(t *testing.T) {
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Code: "TOPIC_AUTHORIZATION_FAILED"})
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
 	w.Write(topic("a", 1, gibibyte) + topic("b", 1, gibibyte))
-	refused := w.Plan(tftest.Failure)
-	refused.Contains(t, "Error: "+titleUnreadable, "1 topic cannot be read", "topic_prefix")
-	if long, all := refused.Count("the role Reader"), refused.Count("Error:"); long != 1 || all != 2 {
-		t.Errorf("%d of %d errors are long:\n%s", long, all, refused.Text)
+	rejected := w.Plan(tftest.Failure)
+	rejected.Contains(t, "Error: "+titleUnreadable, "1 topic cannot be read", "topic_prefix")
+	if long, all := rejected.Count("the role Reader"), rejected.Count("Error:"); long != 1 || all != 2 {
+		t.Errorf("%d of %d errors are long:\n%s", long, all, rejected.Text)
 	}
 
 	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "warn"
@@ -221,7 +221,7 @@ func TestStorageLimit_WarnsThatRecreationMayFail(t *testing.T) {
 	w.Plan(tftest.Changes, "-replace="+topicT)
 
 	w.Taint(topicT)
-	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleMayNotComeBack)
+	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleRecreationMayFail)
 }
 
 // Topics that the apply has already created must not count twice. 6 × 1673527296 is 90 % of 11156848640.

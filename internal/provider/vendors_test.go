@@ -32,7 +32,7 @@ func TestRedpanda_AcceptsOverrideReportedAsInherited(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
 		Settings: map[string]kafkatest.FakeSetting{"redpanda.remote.read": {Type: "BOOLEAN", Default: "false"}},
 	})
-	fake.Lie("t")
+	fake.DiscardSettings("t")
 
 	w := tftest.WithProvider(t, plainKafka(fake))
 	w.Write(configured(`"redpanda.remote.read" = false`))

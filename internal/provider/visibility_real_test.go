@@ -90,13 +90,14 @@ func TestRealVisibility_IncompletePermissionsFailPlan(t *testing.T) {
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 
 	w.Write(topic("app-new", 1, ""))
-	for missing, rights := range map[string][]string{
+	for missing, permissions := range map[string][]string{
 		"--operation Create --topic 'app-new'":          {"Describe", "DescribeConfigs"},
 		"--operation Describe --topic 'app-new'":        {"Create", "DescribeConfigs"},
 		"--operation DescribeConfigs --topic 'app-new'": {"Create", "Describe"},
 		"": {"Create", "Describe", "DescribeConfigs"},
 	} {
-		c.SetGrants(t, kafkatest.UserWriter, teamGrants[1], kafkatest.Grant{Operations: rights, TopicPrefix: "app-"},
+		c.SetGrants(t, kafkatest.UserWriter, teamGrants[1],
+			kafkatest.Grant{Operations: permissions, TopicPrefix: "app-"},
 			kafkatest.Grant{Operations: []string{"Alter", "DescribeConfigs"}, TopicPrefix: "other"})
 		code := tftest.Failure
 		if missing == "" {

@@ -91,7 +91,7 @@ func TestRealZooKeeper_AllResources(t *testing.T) {
 		c.Settle(t)
 		w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	}
-	c.sets("t", map[string]string{"retention.bytes": "2000000000"})
+	c.expectOverrides("t", map[string]string{"retention.bytes": "2000000000"})
 	if c.AtLeast(2, 7) {
 		app := c.ClientAs(t, "lifecycle", "password-2")
 		c.do(func(ctx context.Context) error { return app.Produce(ctx, "t", "record") })
@@ -165,7 +165,7 @@ func TestRealZooKeeper_KeepsTopicOfAnotherCluster(t *testing.T) {
 	w.Apply(tftest.Success)
 
 	w.Write(plainKafka(other) + topic("t", 1, ""))
-	w.Destroy(tftest.Failure).Contains(t, "Error: "+titleAnother)
+	w.Destroy(tftest.Failure).Contains(t, "Error: "+titleIdentityMismatch)
 	if !other.has("t") {
 		t.Error("the other cluster's topic was deleted")
 	}

@@ -48,14 +48,14 @@ func (r *settingsReader) needs(argument string, others ...string) {
 
 // sasl reads the sasl block. It returns nil if SASL is not configured.
 func (r *settingsReader) sasl() *kafka.SASL {
-	login := &kafka.SASL{Username: r.text("sasl.username"), Password: kafka.NewSecret(r.untrimmed("sasl.password"))}
+	auth := &kafka.SASL{Username: r.text("sasl.username"), Password: kafka.NewSecret(r.untrimmed("sasl.password"))}
 	word := r.text("sasl.mechanism")
-	asked := r.hasBlock("sasl") || login.Username != "" || login.Password.IsSet()
+	asked := r.hasBlock("sasl") || auth.Username != "" || auth.Password.IsSet()
 	mechanism, known := kafka.ParseMechanism(word)
 	switch {
 	case word == "" && !asked:
 		return nil
-	case word == "" && login.Username != "":
+	case word == "" && auth.Username != "":
 		mechanism, r.source["sasl.mechanism"] = kafka.Plain, FromDefault
 	case word == "":
 		r.missing("sasl.mechanism", "sasl")
@@ -65,7 +65,7 @@ func (r *settingsReader) sasl() *kafka.SASL {
 		return nil
 	}
 
-	login.Mechanism = mechanism
+	auth.Mechanism = mechanism
 	switch {
 	case mechanism == kafka.OAuthBearer:
 		return &kafka.SASL{Mechanism: mechanism, OAuth: r.oauth()}
@@ -76,7 +76,7 @@ func (r *settingsReader) sasl() *kafka.SASL {
 	}
 
 	r.needs("sasl.mechanism", "sasl.username", "sasl.password")
-	return login
+	return auth
 }
 
 // oauth reads the token source.

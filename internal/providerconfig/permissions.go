@@ -11,25 +11,25 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 )
 
-// Login returns the principal for permission advice. With password authentication, it is named after the SASL user.
-func (s Settings) Login() problem.Login {
-	login, sasl := problem.Login{TopicPrefix: s.TopicPrefix}, s.Kafka.SASL
+// Principal returns the principal for permission advice. With password authentication, it is named after the SASL user.
+func (s Settings) Principal() problem.Principal {
+	auth, sasl := problem.Principal{TopicPrefix: s.TopicPrefix}, s.Kafka.SASL
 	switch {
 	case s.Platform == reservation.EventStreams:
-		login.Grants = problem.IBMRoles
+		auth.System = problem.IBMRoles
 	case sasl != nil && sasl.Mechanism == kafka.AWSIAM:
-		login.Grants, login.Serverless = problem.IAM, s.Kafka.IsMSKServerless()
+		auth.System, auth.Serverless = problem.IAM, s.Kafka.IsMSKServerless()
 	case sasl != nil:
-		login.User = sasl.Username
+		auth.User = sasl.Username
 	}
 
-	return login
+	return auth
 }
 
 // MissingPermission explains how to fix an authorization error. It returns "" for other errors.
 func (s Settings) MissingPermission(err error) string {
-	var answer *kafka.Error
-	if !errors.As(err, &answer) || !kafka.IsAuthorization(err) {
+	var response *kafka.Error
+	if !errors.As(err, &response) || !kafka.IsAuthorization(err) {
 		return ""
 	}
 
@@ -37,15 +37,15 @@ func (s Settings) MissingPermission(err error) string {
 		"CreateTopics": "Create", "DeleteTopics": "Delete", "CreatePartitions": "Alter",
 		"AlterPartitionReassignments": "Alter", "DescribeConfigs": "DescribeConfigs",
 		"IncrementalAlterConfigs": "AlterConfigs",
-	}[answer.Request]
+	}[response.Request]
 	if operation == "" {
 		operation = "Describe"
 	}
 
-	topic := answer.Topic
-	if answer.Request == "AlterPartitionReassignments" {
+	topic := response.Topic
+	if response.Request == "AlterPartitionReassignments" {
 		topic = problem.Cluster
 	}
 
-	return s.Login().Grant(topic, operation)
+	return s.Principal().Grant(topic, operation)
 }

@@ -21,13 +21,13 @@ import (
 type argumentKind int
 
 const (
-	aText argumentKind = iota
-	aSecret
-	aBool
-	aSize
-	aPercentage
-	aList
-	aMap
+	kindString argumentKind = iota
+	kindSecret
+	kindBool
+	kindSize
+	kindPercentage
+	kindList
+	kindMap
 )
 
 // argument describes one argument of the provider block.
@@ -42,69 +42,106 @@ type argument struct {
 // variable (see [variablesOf]), an argument may accept the one that Mongey/kafka or the AWS tools read, so that
 // pipelines can switch unchanged. The AWS credential variables are omitted because the AWS SDK reads them.
 var providerArguments = append([]argument{
-	{"bootstrap_servers", aList, envIncumbentServers, "Brokers for the initial connection, as `host:port`. " +
+	{"bootstrap_servers", kindList, envIncumbentServers, "Brokers for the initial connection, as `host:port`. " +
 		"Default port: 9092."},
-	{"client_id", aText, "", "Client ID for broker logs and quotas. Default: `terraform-provider-kafkastorage`."},
-	{"proxy_url", aSecret, "", "SOCKS5 proxy for all broker connections: `socks5://[user:password@]host[:port]`, or " +
-		"the same with `socks5h`. The proxy resolves broker host names in both cases. Default port: 1080."},
-	{"request_timeout", aText, "", "Timeout for each request, from `100ms` to `30m`. Default: `30s`."},
+	{"client_id", kindString, "", "Client ID for broker logs and quotas. Default: `terraform-provider-kafkastorage`."},
 	{
-		"platform", aText, "", "Kind of cluster: `kafka`, `event_streams` (IBM Event Streams), `msk` (Amazon MSK " +
+		"proxy_url", kindSecret, "",
+		"SOCKS5 proxy for all broker connections: `socks5://[user:password@]host[:port]`, or " +
+			"the same with `socks5h`. The proxy resolves broker host names in both cases. Default port: 1080.",
+	},
+	{"request_timeout", kindString, "", "Timeout for each request, from `100ms` to `30m`. Default: `30s`."},
+	{
+		"platform", kindString, "",
+		"Kind of cluster: `kafka`, `event_streams` (IBM Event Streams), `msk` (Amazon MSK " +
 			"with Standard brokers), `msk_express` (with Express brokers) or `apsaramq` (ApsaraMQ for " +
 			"Kafka). Default: `kafka`.",
 	},
-	{"plan_validation", aText, "", "Whether the cluster also validates the plan. `broker` sends planned changes as " +
-		"validate-only requests, so that the plan reports policy violations and missing permissions. `offline` " +
-		"skips these requests. Default: `broker`."},
-	{"deletion_protection", aBool, "", "Default for the `deletion_protection` of topics. Default: `false`."},
-	{"data_loss_protection", aBool, "", "Whether a change of topic settings that can delete records fails the plan, " +
-		"unless the topic's `allow_data_loss` has the new value. Otherwise it causes a warning. Default: `false`."},
-	{"adopt_existing", aBool, "", "Whether a new resource adopts an object that already exists instead of failing. A " +
-		"topic loses the overrides that `config` does not list, a SCRAM user's password is overwritten, a client " +
-		"quota's rates are overwritten, and an `exclusive` `kafkastorage_access` deletes the principal's other " +
-		"ACLs. The plan warns about each. Default: `false`."},
-	{"advice", aBool, "", "Whether plans warn about settings with unexpected effects, such as data that outlives its " +
-		"retention. Data loss warnings are always shown. Default: `true`."},
+	{
+		"plan_validation", kindString, "",
+		"Whether the cluster also validates the plan. `broker` sends planned changes as " +
+			"validate-only requests, so that the plan reports policy violations and missing permissions. `offline` " +
+			"skips these requests. Default: `broker`.",
+	},
+	{"deletion_protection", kindBool, "", "Default for the `deletion_protection` of topics. Default: `false`."},
+	{
+		"data_loss_protection", kindBool, "",
+		"Whether a change of topic settings that can delete records fails the plan, " +
+			"unless the topic's `allow_data_loss` has the new value. Otherwise it causes a warning. Default: `false`.",
+	},
+	{
+		"adopt_existing", kindBool, "",
+		"Whether a new resource adopts an object that already exists instead of failing. A " +
+			"topic loses the overrides that `config` does not list, a SCRAM user's password is overwritten, a client " +
+			"quota's rates are overwritten, and an `exclusive` `kafkastorage_access` deletes the principal's other " +
+			"ACLs. The plan warns about each. Default: `false`.",
+	},
+	{
+		"advice", kindBool, "",
+		"Whether plans warn about settings with unexpected effects, such as data that outlives its " +
+			"retention. Data loss warnings are always shown. Default: `true`.",
+	},
 
-	{"tls.enabled", aBool, "KAFKA_ENABLE_TLS", "Whether to use TLS. Set it to `false` for plaintext listeners. " +
+	{"tls.enabled", kindBool, "KAFKA_ENABLE_TLS", "Whether to use TLS. Set it to `false` for plaintext listeners. " +
 		"Default: `true`."},
-	{"tls.ca_pem", aText, "KAFKA_CA_CERT", "CA certificates to trust. Default: the system's trust store."},
-	{"tls.certificate_pem", aText, "KAFKA_CLIENT_CERT", "Client certificate for mutual TLS (mTLS), followed by any " +
-		"intermediate certificates."},
-	{"tls.private_key_pem", aSecret, "KAFKA_CLIENT_KEY", "Private key of the client certificate."},
-	{"tls.private_key_passphrase", aSecret, "KAFKA_CLIENT_KEY_PASSPHRASE", "Passphrase of an encrypted private key."},
-	{"tls.server_name", aText, "", "Host name to verify in broker certificates. Default: each broker's host name."},
-	{"tls.insecure_skip_verify", aBool, "KAFKA_SKIP_VERIFY", "Whether to skip certificate verification, which lets " +
-		"anyone impersonate a broker. Default: `false`."},
+	{"tls.ca_pem", kindString, "KAFKA_CA_CERT", "CA certificates to trust. Default: the system's trust store."},
+	{
+		"tls.certificate_pem", kindString, "KAFKA_CLIENT_CERT",
+		"Client certificate for mutual TLS (mTLS), followed by any " +
+			"intermediate certificates.",
+	},
+	{"tls.private_key_pem", kindSecret, "KAFKA_CLIENT_KEY", "Private key of the client certificate."},
+	{
+		"tls.private_key_passphrase", kindSecret, "KAFKA_CLIENT_KEY_PASSPHRASE",
+		"Passphrase of an encrypted private key.",
+	},
+	{
+		"tls.server_name", kindString, "",
+		"Host name to verify in broker certificates. Default: each broker's host name.",
+	},
+	{
+		"tls.insecure_skip_verify", kindBool, "KAFKA_SKIP_VERIFY",
+		"Whether to skip certificate verification, which lets " +
+			"anyone impersonate a broker. Default: `false`.",
+	},
 
-	{"sasl.mechanism", aText, envIncumbentMechanism, "SASL mechanism: `plain`, `scram-sha-256`, `scram-sha-512`, " +
-		"`oauthbearer` or `aws-iam`. Default: `plain` if `username` is set."},
-	{"sasl.username", aText, "KAFKA_SASL_USERNAME", "Username for PLAIN and SCRAM."},
-	{"sasl.password", aSecret, "KAFKA_SASL_PASSWORD", "Password for PLAIN and SCRAM."},
+	{
+		"sasl.mechanism", kindString, envIncumbentMechanism,
+		"SASL mechanism: `plain`, `scram-sha-256`, `scram-sha-512`, " +
+			"`oauthbearer` or `aws-iam`. Default: `plain` if `username` is set.",
+	},
+	{"sasl.username", kindString, "KAFKA_SASL_USERNAME", "Username for PLAIN and SCRAM."},
+	{"sasl.password", kindSecret, "KAFKA_SASL_PASSWORD", "Password for PLAIN and SCRAM."},
 
-	{"sasl.oauth.token", aSecret, "", "Static access token."},
-	{"sasl.oauth.token_file", aText, "", "Path of a token file, which is read at each authentication."},
-	{"sasl.oauth.token_environment", aText, "", "Name of an environment variable that contains the token, such as " +
-		"`TFC_WORKLOAD_IDENTITY_TOKEN`."},
-	{"sasl.oauth.token_url", aText, "KAFKA_SASL_TOKEN_URL", "Token endpoint for the client credentials grant."},
-	{"sasl.oauth.client_id", aText, "KAFKA_SASL_USERNAME", "Client ID for `token_url`."},
-	{"sasl.oauth.client_secret", aSecret, "KAFKA_SASL_PASSWORD", "Client secret for `token_url`."},
-	{"sasl.oauth.scopes", aList, "KAFKA_SASL_OAUTH_SCOPES", "Scopes to request from `token_url`."},
-	{"sasl.oauth.extensions", aMap, "", "SASL extensions to send with the token. In the environment, use " +
+	{"sasl.oauth.token", kindSecret, "", "Static access token."},
+	{"sasl.oauth.token_file", kindString, "", "Path of a token file, which is read at each authentication."},
+	{
+		"sasl.oauth.token_environment", kindString, "",
+		"Name of an environment variable that contains the token, such as " +
+			"`TFC_WORKLOAD_IDENTITY_TOKEN`.",
+	},
+	{"sasl.oauth.token_url", kindString, "KAFKA_SASL_TOKEN_URL", "Token endpoint for the client credentials grant."},
+	{"sasl.oauth.client_id", kindString, "KAFKA_SASL_USERNAME", "Client ID for `token_url`."},
+	{"sasl.oauth.client_secret", kindSecret, "KAFKA_SASL_PASSWORD", "Client secret for `token_url`."},
+	{"sasl.oauth.scopes", kindList, "KAFKA_SASL_OAUTH_SCOPES", "Scopes to request from `token_url`."},
+	{"sasl.oauth.extensions", kindMap, "", "SASL extensions to send with the token. In the environment, use " +
 		"comma-separated `name=value` pairs."},
 
-	{"sasl.aws.region", aText, "KAFKA_SASL_IAM_AWS_REGION", "AWS region of the cluster. Default: the region in the " +
-		"brokers' host names."},
-	{"sasl.aws.profile", aText, "", "Profile in the shared config and credentials files."},
-	{"sasl.aws.shared_config_files", aList, "", "Paths of the shared config files. Each file must exist. A comma " +
+	{
+		"sasl.aws.region", kindString, "KAFKA_SASL_IAM_AWS_REGION",
+		"AWS region of the cluster. Default: the region in the " +
+			"brokers' host names.",
+	},
+	{"sasl.aws.profile", kindString, "", "Profile in the shared config and credentials files."},
+	{"sasl.aws.shared_config_files", kindList, "", "Paths of the shared config files. Each file must exist. A comma " +
 		"separates paths, and `~` is not expanded. Default: `AWS_CONFIG_FILE`, or else `~/.aws/config`."},
-	{"sasl.aws.access_key", aText, "", "Access key ID."},
-	{"sasl.aws.secret_key", aSecret, "", "Secret access key."},
-	{"sasl.aws.token", aSecret, "", "Session token of temporary credentials."},
-	{"sasl.aws.role_arn", aText, "AWS_ROLE_ARN", "ARN of an IAM role to assume."},
-	{"sasl.aws.role_session_name", aText, "AWS_ROLE_SESSION_NAME", "Session name for the role."},
-	{"sasl.aws.external_id", aText, "", "External ID for assuming the role."},
-	{"sasl.aws.web_identity_token_file", aText, "", "Path of a web identity token file for assuming the role."},
+	{"sasl.aws.access_key", kindString, "", "Access key ID."},
+	{"sasl.aws.secret_key", kindSecret, "", "Secret access key."},
+	{"sasl.aws.token", kindSecret, "", "Session token of temporary credentials."},
+	{"sasl.aws.role_arn", kindString, "AWS_ROLE_ARN", "ARN of an IAM role to assume."},
+	{"sasl.aws.role_session_name", kindString, "AWS_ROLE_SESSION_NAME", "Session name for the role."},
+	{"sasl.aws.external_id", kindString, "", "External ID for assuming the role."},
+	{"sasl.aws.web_identity_token_file", kindString, "", "Path of a web identity token file for assuming the role."},
 }, storageQuotaArguments...)
 
 // Environment variables that other code refers to.
@@ -190,20 +227,20 @@ func argumentsIn(block string) map[string]schema.Attribute {
 
 		text := argument.description + " Environment: `" + strings.Join(variablesOf(argument.name), "` or `") + "`."
 		switch argument.kind {
-		case aText, aSecret:
+		case kindString, kindSecret:
 			attribute := schema.StringAttribute{
 				MarkdownDescription: text,
 				Optional:            true,
-				Sensitive:           argument.kind == aSecret,
+				Sensitive:           argument.kind == kindSecret,
 			}
 
 			if words := choices[argument.name]; words != nil {
 				attribute.Validators = []validator.String{stringvalidator.OneOf(words...)}
 			}
 			attributes[name] = attribute
-		case aBool:
+		case kindBool:
 			attributes[name] = schema.BoolAttribute{MarkdownDescription: text, Optional: true}
-		case aSize:
+		case kindSize:
 			positive := []validator.Int64{int64validator.AtLeast(1)}
 			attributes[name] = schema.Int64Attribute{
 				MarkdownDescription: text,
@@ -211,7 +248,7 @@ func argumentsIn(block string) map[string]schema.Attribute {
 				Optional:            true,
 				Validators:          positive,
 			}
-		case aPercentage:
+		case kindPercentage:
 			percentage := []validator.Int64{int64validator.Between(1, 100)}
 			attributes[name] = schema.Int64Attribute{
 				MarkdownDescription: text,
@@ -219,13 +256,13 @@ func argumentsIn(block string) map[string]schema.Attribute {
 				Optional:            true,
 				Validators:          percentage,
 			}
-		case aList:
+		case kindList:
 			attributes[name] = schema.ListAttribute{
 				MarkdownDescription: text,
 				Optional:            true,
 				ElementType:         types.StringType,
 			}
-		case aMap:
+		case kindMap:
 			attributes[name] = schema.MapAttribute{
 				MarkdownDescription: text,
 				Optional:            true,

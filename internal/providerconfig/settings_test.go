@@ -48,8 +48,8 @@ func readSettings(t *testing.T, block, environment string) (Settings, string) {
 func TestConnectionSettings(t *testing.T) {
 	t.Parallel()
 	secret := kafka.NewSecret
-	login := func(login kafka.SASL) func(*Settings) {
-		return func(s *Settings) { s.Kafka.SASL = &login }
+	auth := func(auth kafka.SASL) func(*Settings) {
+		return func(s *Settings) { s.Kafka.SASL = &auth }
 	}
 
 	tls := func(tls *kafka.TLS) func(*Settings) {
@@ -61,11 +61,11 @@ func TestConnectionSettings(t *testing.T) {
 	}
 
 	oauth := func(oauth kafka.OAuth) func(*Settings) {
-		return login(kafka.SASL{Mechanism: kafka.OAuthBearer, OAuth: oauth})
+		return auth(kafka.SASL{Mechanism: kafka.OAuthBearer, OAuth: oauth})
 	}
 
 	aws := func(aws kafka.AWS) func(*Settings) {
-		return login(kafka.SASL{Mechanism: kafka.AWSIAM, AWS: aws})
+		return auth(kafka.SASL{Mechanism: kafka.AWSIAM, AWS: aws})
 	}
 
 	for _, test := range []struct {
@@ -153,11 +153,11 @@ func TestConnectionSettings(t *testing.T) {
 		{
 			block:       `"sasl": {"mechanism": "SCRAM-SHA-512", "username": "u", "password": " p "}`,
 			environment: "KAFKA_SASL_PASSWORD=x",
-			want:        login(kafka.SASL{Mechanism: kafka.ScramSHA512, Username: "u", Password: secret(" p ")}),
+			want:        auth(kafka.SASL{Mechanism: kafka.ScramSHA512, Username: "u", Password: secret(" p ")}),
 		},
 		{
 			environment: "KAFKA_SASL_USERNAME=u KAFKA_SASL_PASSWORD=p",
-			want:        login(kafka.SASL{Mechanism: kafka.Plain, Username: "u", Password: secret("p")}),
+			want:        auth(kafka.SASL{Mechanism: kafka.Plain, Username: "u", Password: secret("p")}),
 		},
 		{environment: "KAFKA_SASL_MECHANISM=plain"}, // pipelines also set it for clusters without SASL
 

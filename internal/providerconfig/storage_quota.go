@@ -38,7 +38,8 @@ func (r *settingsReader) accounting(settings *Settings) {
 	}
 
 	byDefault := storagelimit.Reserved
-	if platform == reservation.ApsaraMQ || platform.Measures() && !limits.HasCapacity() && settings.TopicPrefix == "" {
+	if platform == reservation.ApsaraMQ || platform.HasMeasurableDisks() && !limits.HasCapacity() &&
+		settings.TopicPrefix == "" {
 		byDefault = storagelimit.Measured
 	}
 
@@ -53,7 +54,7 @@ func (r *settingsReader) accounting(settings *Settings) {
 	case accounting == storagelimit.Measured && platform == reservation.MSKExpress:
 		r.invalid(argument, text,
 			"\"reserved\": Express brokers have no fixed disk size. Set capacity_bytes as a budget")
-	case accounting == storagelimit.Measured && !platform.Measures():
+	case accounting == storagelimit.Measured && !platform.HasMeasurableDisks():
 		r.invalid(argument, text,
 			"\"reserved\": this service limits reserved storage, not disk usage. Set capacity_bytes")
 	case accounting == storagelimit.Reserved && platform == reservation.ApsaraMQ:
@@ -77,34 +78,38 @@ func (s Settings) EnforcementWeakened() bool {
 
 var storageQuotaArguments = []argument{
 	{
-		"storage_quota.capacity_bytes", aSize, "",
+		"storage_quota.capacity_bytes", kindSize, "",
 		"Storage capacity of the cluster, or a team's share of it, in bytes. Required for `reserved` accounting.",
 	},
 	{
-		"storage_quota.limit_percent", aPercentage, "", "Percentage of the capacity that topics may use. " +
+		"storage_quota.limit_percent", kindPercentage, "", "Percentage of the capacity that topics may use. " +
 			"Default: `90` on `event_streams`, otherwise `85`.",
 	},
 	{
-		"storage_quota.enforcement", aText, "", "What happens if a plan exceeds a limit: `error`, `warn` or `off`. " +
+		"storage_quota.enforcement", kindString, "",
+		"What happens if a plan exceeds a limit: `error`, `warn` or `off`. " +
 			"Unlike for other arguments, the environment variable takes precedence over the configuration. Default: " +
 			"`error`.",
 	},
 	{
-		"storage_quota.accounting", aText, "", "How storage is counted. `reserved` counts the reservation of each " +
+		"storage_quota.accounting", kindString, "",
+		"How storage is counted. `reserved` counts the reservation of each " +
 			"topic with a size limit, and the projected size of the others. `measured` counts the projected size of " +
 			"every topic: what it stores or is known to grow to. Default: `reserved` with `capacity_bytes`, " +
 			"otherwise `measured`; always `measured` on `apsaramq`.",
 	},
 	{
-		"storage_quota.topic_prefix", aText, "", "Counts only topics whose names start with this prefix, which turns " +
+		"storage_quota.topic_prefix", kindString, "",
+		"Counts only topics whose names start with this prefix, which turns " +
 			"the limit into a budget for one team. Default: all topics.",
 	},
 	{
-		"storage_quota.max_partitions", aSize, "", "Maximum number of partitions of all counted topics, without " +
+		"storage_quota.max_partitions", kindSize, "", "Maximum number of partitions of all counted topics, without " +
 			"replicas, as IBM Event Streams sells them. Default: no limit.",
 	},
 	{
-		"storage_quota.max_replicas_per_broker", aSize, "", "Maximum number of partition replicas on each broker, as " +
+		"storage_quota.max_replicas_per_broker", kindSize, "",
+		"Maximum number of partition replicas on each broker, as " +
 			"Amazon MSK states it. It includes internal topics and ignores `topic_prefix`. Default: no limit.",
 	},
 }

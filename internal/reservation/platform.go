@@ -47,14 +47,15 @@ func ParsePlatform(name string) (Platform, error) {
 	return "", fmt.Errorf("%q is not a valid platform: use %s", name, strings.Join(names, " or "))
 }
 
-// Tiers reports whether topics can configure tiered storage (KIP-405).
-func (p Platform) Tiers() bool {
+// SupportsTieredStorage reports whether topics can configure tiered storage (KIP-405).
+func (p Platform) SupportsTieredStorage() bool {
 	return p == Kafka || p == MSK
 }
 
-// Measures reports whether disk usage is a meaningful limit. Event Streams limits reservations instead, and Express
+// HasMeasurableDisks reports whether disk usage is a meaningful limit. Event Streams limits reservations instead, and
+// Express
 // brokers have no fixed disk size.
-func (p Platform) Measures() bool {
+func (p Platform) HasMeasurableDisks() bool {
 	return p != EventStreams && p != MSKExpress
 }
 

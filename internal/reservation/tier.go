@@ -33,7 +33,7 @@ func sizeLimitOf(
 	}
 
 	enabled, err := isTrue(settings, topicconfig.RemoteStorageEnable)
-	if err != nil || !enabled || policy.Compact || !platform.Tiers() {
+	if err != nil || !enabled || policy.Compact || !platform.SupportsTieredStorage() {
 		return total, err
 	}
 

@@ -72,13 +72,13 @@ func TestOf_TieredTopicReservesLocalTier(t *testing.T) {
 
 	for _, platform := range []reservation.Platform{reservation.EventStreams, reservation.MSKExpress} {
 		got, err := reservation.Of(platform, tier(big, "4294967296"))
-		if err != nil || got.Tiered || got.PerPartitionBytes != total || platform.Tiers() {
+		if err != nil || got.Tiered || got.PerPartitionBytes != total || platform.SupportsTieredStorage() {
 			t.Errorf("%s must ignore tiered storage: %+v, %v", platform, got, err)
 		}
 	}
 
 	if got, err := reservation.Of(reservation.MSK, tier(twelve, "4294967296")); err != nil ||
-		got.ReservedBytes != 131365601280 || !reservation.MSK.Tiers() {
+		got.ReservedBytes != 131365601280 || !reservation.MSK.SupportsTieredStorage() {
 		t.Errorf("msk: %+v, %v", got, err)
 	}
 }
@@ -155,7 +155,7 @@ func TestOf_LocalRetentionNeverReservesMore(t *testing.T) {
 
 		same, err := reservation.Of(platform, tier(in, "-2"))
 		if err != nil || same.ReservedBytes != untiered.ReservedBytes ||
-			same.PerPartitionBytes != untiered.PerPartitionBytes || same.Tiered != platform.Tiers() {
+			same.PerPartitionBytes != untiered.PerPartitionBytes || same.Tiered != platform.SupportsTieredStorage() {
 			t.Fatalf("%+v, %v; untiered %+v", same, err, untiered)
 		}
 
@@ -163,7 +163,7 @@ func TestOf_LocalRetentionNeverReservesMore(t *testing.T) {
 		local := rapid.Int64Range(0, total).Draw(t, "local")
 		less, err := reservation.Of(platform, tier(in, strconv.FormatInt(local, 10)))
 		if err != nil || less.ReservedBytes > untiered.ReservedBytes ||
-			platform.Tiers() && less.RetentionBytes != local {
+			platform.SupportsTieredStorage() && less.RetentionBytes != local {
 			t.Fatalf("local %d: %+v, %v; untiered %+v", local, less, err, untiered)
 		}
 	})

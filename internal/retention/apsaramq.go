@@ -32,14 +32,14 @@ func (e engine) runsDaily() bool {
 
 // scheduleApsaraMQ schedules the deletion of a segment under ApsaraMQ's rules.
 func (e engine) scheduleApsaraMQ(l *lifecycle) {
-	if l.at[Closed] == Never {
+	if l.at[Rolled] == Never {
 		return
 	}
 
 	due, reason := e.expiry(l, e.Rules.RetentionMs, Limit{})
 	switch {
 	case e.ApsaraMQ.DiskUsedPercent >= oldestPercent:
-		due, reason = e.nextRun(l.at[Closed], apsaraCheckIntervalMs), ByDisk
+		due, reason = e.nextRun(l.at[Rolled], apsaraCheckIntervalMs), ByDisk
 	case !e.runsDaily():
 		due = e.nextRun(due, apsaraCheckIntervalMs)
 	case due != Never:

@@ -128,12 +128,12 @@ func TestForecast_MatchesSimulatedBroker(t *testing.T) {
 		}
 
 		rules := retention.Rules{
-			RetentionMs:       limit("retention.ms", 600),
-			RetentionBytes:    limit("retention.bytes", 900),
-			Tiered:            rapid.Bool().Draw(t, "tiered"),
-			SegmentBytes:      rapid.Int64Range(1, 400).Draw(t, "segment.bytes"),
-			SegmentMs:         rapid.Int64Range(1, 400).Draw(t, "segment.ms"),
-			LeastIndexedBytes: 1 << 20,
+			RetentionMs:     limit("retention.ms", 600),
+			RetentionBytes:  limit("retention.bytes", 900),
+			Tiered:          rapid.Bool().Draw(t, "tiered"),
+			SegmentBytes:    rapid.Int64Range(1, 400).Draw(t, "segment.bytes"),
+			SegmentMs:       rapid.Int64Range(1, 400).Draw(t, "segment.ms"),
+			MinIndexedBytes: 1 << 20,
 		}
 
 		rules.LocalMs = local("local.retention.ms", rules.RetentionMs)

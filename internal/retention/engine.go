@@ -51,7 +51,7 @@ func newEngine(s Scenario, late bool) engine {
 	case s.ApsaraMQ != nil:
 		time = Never
 	case !late:
-		size = min(size, s.Rules.LeastIndexedBytes)
+		size = min(size, s.Rules.MinIndexedBytes)
 		time -= min(time, s.Rules.SegmentJitterMs)
 	}
 
@@ -80,7 +80,7 @@ func (e engine) lifecycleOf(number int64) lifecycle {
 	full := plus(l.at[Opened], e.activeMs)
 	l.newest = min(full, e.Stop)
 	if full < e.Stop {
-		l.at[Closed], l.reason[Closed] = full, e.rolledBy
+		l.at[Rolled], l.reason[Rolled] = full, e.rolledBy
 	}
 	if e.ApsaraMQ != nil {
 		e.scheduleApsaraMQ(&l)
@@ -101,8 +101,8 @@ func (e engine) lifecycleOf(number int64) lifecycle {
 func (e engine) scheduleUntiered(l *lifecycle) {
 	due, reason := e.expiry(l, e.Rules.RetentionMs, e.Rules.RetentionBytes)
 	l.at[DeletedLocally], l.reason[DeletedLocally] = e.nextRun(due, e.CheckMs), reason
-	if l.at[Closed] == Never {
-		l.at[Closed], l.reason[Closed] = l.at[DeletedLocally], ByRetention
+	if l.at[Rolled] == Never {
+		l.at[Rolled], l.reason[Rolled] = l.at[DeletedLocally], ByRetention
 	}
 }
 

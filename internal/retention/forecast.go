@@ -50,7 +50,7 @@ type Step int
 // The steps, in their usual order.
 const (
 	Opened Step = iota
-	Closed
+	Rolled
 	Copied // to the remote tier
 	DeletedLocally
 	DeletedRemotely

@@ -55,7 +55,7 @@ func TestForecast_EnablingTieredStorageOnExistingData(t *testing.T) {
 	full := int64(1<<30) * 1000 / 49710
 	got := retention.Forecast(mskExample(t)).Segments[0].When
 	for step, want := range map[retention.Step]retention.Window{
-		retention.Closed:          {Earliest: full, Latest: full},
+		retention.Rolled:          {Earliest: full, Latest: full},
 		retention.Copied:          {Earliest: day / 2, Latest: day/2 + 30000},                // T1
 		retention.DeletedLocally:  {Earliest: full + 2*day, Latest: full + 2*day + 5*minute}, // T2
 		retention.DeletedRemotely: {Earliest: full + 5*day, Latest: full + 5*day + 30000},    // T3
@@ -107,7 +107,7 @@ func TestForecast_CopyLag(t *testing.T) {
 	s.TieredFrom = 0
 	s.Rules = tiered(t, "local.retention.ms", "7200000", "remote.copy.lag.ms", "-1")
 	when := retention.Forecast(s).Segments[0].When
-	copied, left, due := when[retention.Copied], when[retention.DeletedLocally], when[retention.Closed].Latest+2*hour
+	copied, left, due := when[retention.Copied], when[retention.DeletedLocally], when[retention.Rolled].Latest+2*hour
 	if copied.Earliest != due || left.Latest != due+30000+5*minute {
 		t.Errorf("copied %+v, left the brokers %+v, want from %d on", copied, left, due)
 	}

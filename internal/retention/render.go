@@ -55,9 +55,9 @@ func Mermaid(s Scenario, t Timeline) string {
 		bar := func(name string, from, to Step) {
 			fmt.Fprintf(&text, "    %s%d, %d\n", name, segment.When[from].Earliest, min(segment.When[to].Latest, end))
 		}
-		bar("written : active, ", Opened, Closed)
-		if segment.When[Closed].Latest < segment.When[DeletedLocally].Latest {
-			bar("local : ", Closed, DeletedLocally)
+		bar("written : active, ", Opened, Rolled)
+		if segment.When[Rolled].Latest < segment.When[DeletedLocally].Latest {
+			bar("local : ", Rolled, DeletedLocally)
 		}
 		if segment.When[Copied].Latest != Never {
 			bar("remote : done, ", Copied, DeletedRemotely)

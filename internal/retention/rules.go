@@ -32,7 +32,7 @@ type Rules struct {
 	CopyLags                bool
 	CopyLagMs, CopyLagBytes Limit
 	// SegmentBytes and SegmentMs roll a segment. Jitter or a full index can roll it sooner.
-	SegmentBytes, SegmentMs, SegmentJitterMs, LeastIndexedBytes int64
+	SegmentBytes, SegmentMs, SegmentJitterMs, MinIndexedBytes int64
 	// FileDeleteDelayMs is how long the files of a deleted segment stay on the disk.
 	FileDeleteDelayMs int64
 }
@@ -80,7 +80,7 @@ func ReadRules(settings topicconfig.Settings) (Rules, error) {
 	// A time index entry has 12 bytes and is added after more than index.interval.bytes. The index is full when one
 	// slot is left (TimeIndex.isFull, LogSegment.append).
 	entries := max(0, r.integer(topicconfig.SegmentIndexBytes)/12-1)
-	rules.LeastIndexedBytes = entries * (r.integer(topicconfig.IndexIntervalBytes) + 1)
+	rules.MinIndexedBytes = entries * (r.integer(topicconfig.IndexIntervalBytes) + 1)
 	return rules, r.err
 }
 

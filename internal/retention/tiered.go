@@ -8,10 +8,10 @@ package retention
 // local retention, and is never deleted locally before that. Enabling tiered storage on an existing topic copies all
 // rolled segments at once.
 func (e engine) scheduleTiered(l *lifecycle) {
-	if l.at[Closed] == Never && !e.rollIdle(l) {
+	if l.at[Rolled] == Never && !e.rollIdle(l) {
 		return
 	}
-	copyDue := max(l.at[Closed], e.TieredFrom)
+	copyDue := max(l.at[Rolled], e.TieredFrom)
 	if e.Rules.CopyLags { // RemoteLogManager.RLMCopyTask, KIP-1241
 		lag, _ := e.expiry(l, e.Rules.CopyLagMs, e.Rules.CopyLagBytes)
 		copyDue = max(copyDue, lag)
@@ -39,6 +39,6 @@ func (e engine) rollIdle(l *lifecycle) bool {
 	if due == Never || e.Version.Before(3, 7) {
 		return false
 	}
-	l.at[Closed], l.reason[Closed] = e.nextRun(max(due, e.TieredFrom), e.CheckMs), ByRetention
+	l.at[Rolled], l.reason[Rolled] = e.nextRun(max(due, e.TieredFrom), e.CheckMs), ByRetention
 	return true
 }

@@ -63,7 +63,9 @@ type accountant struct {
 func (a *accountant) isMeasured() bool { return a.settings.Accounting == Measured }
 
 // projects reports whether projected sizes count, which they do on brokers with real disks.
-func (a *accountant) projects() bool { return a.limit.Exists() && a.cluster.Platform.Measures() }
+func (a *accountant) projects() bool {
+	return a.limit.Exists() && a.cluster.Platform.HasMeasurableDisks()
+}
 
 // covers reports whether a topic is part of the total. Measured accounting includes internal topics.
 func (a *accountant) covers(name string) bool {

@@ -26,7 +26,7 @@ type Change struct {
 }
 
 // ChangeOf describes a change of the topic resource. tiers is nil unless its tiered storage has planned one too.
-func ChangeOf(cluster *plan.Cluster, change plan.Change, tiers *plan.Tiers) Change {
+func ChangeOf(cluster *plan.Cluster, change plan.Change, tiers *plan.TieredStorageChange) Change {
 	name, rate := change.After.Name, change.After.BytesPerSecond
 	_, exists := cluster.Topics[name]
 	result := Change{

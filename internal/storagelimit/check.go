@@ -178,7 +178,7 @@ func settingOf(b *booking) string {
 		topicconfig.SegmentIndexBytes, topicconfig.CleanupPolicy, topicconfig.RemoteStorageEnable,
 		topicconfig.LocalRetentionMs, topicconfig.RetentionMs,
 	} {
-		if value, isSet := b.state.Own[key]; isSet && value != b.topic.state.Own[key] {
+		if value, isSet := b.state.Overrides[key]; isSet && value != b.topic.state.Overrides[key] {
 			return key
 		}
 	}

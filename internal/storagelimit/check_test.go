@@ -27,13 +27,15 @@ type scenario struct {
 	settings storagelimit.Settings
 	changes  []storagelimit.Change
 	want     string
-	says     string
+	wantText string
 }
 
 func scenarios() []scenario {
 	var all []scenario
-	add := func(name string, f *fixture, s storagelimit.Settings, want, says string, changes ...storagelimit.Change) {
-		all = append(all, scenario{name, f, s, changes, want, says})
+	add := func(name string, f *fixture, s storagelimit.Settings, want, wantText string,
+		changes ...storagelimit.Change,
+	) {
+		all = append(all, scenario{name, f, s, changes, want, wantText})
 	}
 	compacted := func(partitions int64) plan.State {
 		return topic(partitions, 1, day, unlimited, "cleanup.policy=compact")
@@ -177,8 +179,8 @@ func TestCheck_VerdictInEitherOrder(t *testing.T) {
 	for _, s := range scenarios() {
 		for range 2 {
 			ledger, problems := s.cluster.plan(s.settings, s.changes...)
-			if got, detail := verdict(problems); got != s.want || !strings.Contains(detail, s.says) {
-				t.Errorf("%s: %q, want %q with %q:\n%s", s.name, got, s.want, s.says, detail)
+			if got, detail := verdict(problems); got != s.want || !strings.Contains(detail, s.wantText) {
+				t.Errorf("%s: %q, want %q with %q:\n%s", s.name, got, s.want, s.wantText, detail)
 			}
 			if review := storagelimit.NewReview(
 				ledger,
@@ -282,7 +284,7 @@ func TestCheck_OnlyReservationsStopAnApply(t *testing.T) {
 
 		ledger.Add(change("new", test.planned, 850))
 		if got, detail := verdict(checker.Check("new")); got != test.want {
-			t.Errorf("%v: %q, want %q: %s", test.planned.Own, got, test.want, detail)
+			t.Errorf("%v: %q, want %q: %s", test.planned.Overrides, got, test.want, detail)
 		}
 	}
 }
@@ -292,7 +294,7 @@ func TestCheckTrend(t *testing.T) {
 	const perDay = 86_400_000
 	for _, test := range []struct {
 		ms, free int64
-		says     string
+		wantText string
 	}{
 		{unlimited, 10 * perDay, "within 10 days"},
 		{unlimited, 10*perDay + 1, "within 11 days"},
@@ -305,7 +307,7 @@ func TestCheckTrend(t *testing.T) {
 			perDay+test.free,
 		).with("t", topic(1, 1, test.ms, unlimited), perDay, day).
 			plan(measured)
-		if got := fmt.Sprint(storagelimit.CheckTrend(ledger)); !strings.Contains(got, test.says) {
+		if got := fmt.Sprint(storagelimit.CheckTrend(ledger)); !strings.Contains(got, test.wantText) {
 			t.Errorf("%+v: %s", test, got)
 		}
 	}

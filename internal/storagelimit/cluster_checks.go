@@ -37,7 +37,7 @@ func CheckVisibility(
 	}
 
 	found := problem.Warnf("", "Some topics are not counted", "%s, so the totals are too low. %s",
-		reason, c.Login.Grant(prefix+"*", "Describe", "DescribeConfigs"))
+		reason, c.Principal.Grant(prefix+"*", "Describe", "DescribeConfigs"))
 	if c.TopicPrefix == "" {
 		found.Detail += "\nTo count only your team's topics instead, set topic_prefix and its budget in storage_quota."
 	}
@@ -112,7 +112,7 @@ func CheckUnprojected(l *Ledger) []problem.Problem {
 
 	largest, fix := topics[0].topic, "Its leaders did not report its offsets in time. Raise request_timeout."
 	if !largest.exists {
-		fix = l.cluster.Login.Grant(l.cluster.TopicPrefix+"*", "Describe", "DescribeConfigs")
+		fix = l.cluster.Principal.Grant(l.cluster.TopicPrefix+"*", "Describe", "DescribeConfigs")
 	}
 	return []problem.Problem{problem.Warnf("", "Growth of other topics is not counted",
 		"Only the current size of %s is counted. The largest is %q. %s",

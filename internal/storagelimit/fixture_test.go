@@ -53,7 +53,8 @@ func topic(partitions, replicas, ms, bytes int64, settings ...string) plan.State
 		own[key] = value
 	}
 	return plan.State{
-		Partitions: partitions, ReplicationFactor: replicas, Own: own, Settings: own.Over(topicconfig.KafkaDefaults()),
+		Partitions: partitions, ReplicationFactor: replicas, Overrides: own,
+		Settings: own.Over(topicconfig.KafkaDefaults()),
 	}
 }
 
@@ -147,7 +148,7 @@ func (f *fixture) plan(
 	settings storagelimit.Settings, changes ...storagelimit.Change,
 ) (*storagelimit.Ledger, []problem.Problem) {
 	measurements := &f.Measurements
-	if !f.Platform.Measures() || !settings.LimitsStorage() {
+	if !f.Platform.HasMeasurableDisks() || !settings.LimitsStorage() {
 		measurements = nil
 	}
 

@@ -60,7 +60,7 @@ func TestLedger_NinetyPercentRule(t *testing.T) {
 func TestLedger_CountsAllReplicasOfAReassignment(t *testing.T) {
 	t.Parallel()
 	state := sized(1, 2, 6)
-	state.MostReplicas = 4
+	state.MaxReplicas = 4
 
 	ledger, _ := small().with("t", state, 0, 0).plan(reserved)
 	if current, _, _ := ledger.Totals(); current.Int64() != 40*mib {
@@ -111,11 +111,11 @@ func TestLedger_TopicAndTieredStorageInEitherOrder(t *testing.T) {
 		size := func(name string) int64 { return rapid.Int64Range(0, 20).Draw(t, name) }
 		f := small().with("t", sized(3, 2, size("live")), 0, 0)
 
-		before := f.Held("t", func(string) bool { return true })
+		before := f.ExistingTopic("t", func(string) bool { return true })
 		after := *before
-		after.Partitions, after.Settings = 3+size("partitions"), sized(3, 2, size("planned")).Own
+		after.Partitions, after.Settings = 3+size("partitions"), sized(3, 2, size("planned")).Overrides
 		topic := f.Diff(before, after)
-		tiers := plan.Tiers{Settings: topicconfig.Change{Set: topicconfig.Settings{
+		tiers := plan.TieredStorageChange{Settings: topicconfig.Change{Set: topicconfig.Settings{
 			"remote.storage.enable": "true", "local.retention.bytes": fmt.Sprint(size("local") * mib),
 		}}}
 		tiered := func(topic *plan.Change) storagelimit.Change {

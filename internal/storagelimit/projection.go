@@ -37,7 +37,7 @@ func newTopic(c *plan.Cluster, name string, m Measurements) *topic {
 	}
 
 	reassigned := t.state // during a reassignment, old and new replicas both use storage
-	reassigned.ReplicationFactor = max(t.state.ReplicationFactor, t.state.MostReplicas)
+	reassigned.ReplicationFactor = max(t.state.ReplicationFactor, t.state.MaxReplicas)
 	t.bounds, t.reserved = boundsOf(t.state), reserve(c, reassigned)
 
 	if rate := (topicLog{t.bounds, t.stored, m.Offsets[name]}).rate(); rate != nil && rate.steady {

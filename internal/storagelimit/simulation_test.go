@@ -114,8 +114,8 @@ func (s *simulation) randomPlan(c simulatedCluster) simulatedPlan {
 	return changes
 }
 
-// judge plans the changes, and all unchanged topics, in random order.
-func (s *simulation) judge(c simulatedCluster, planned simulatedPlan) (isRejected bool, messages string) {
+// check plans the changes, and all unchanged topics, in random order.
+func (s *simulation) check(c simulatedCluster, planned simulatedPlan) (isRejected bool, messages string) {
 	all := maps.Clone(c.topics)
 	maps.Copy(all, planned)
 
@@ -141,9 +141,9 @@ func (s *simulation) judge(c simulatedCluster, planned simulatedPlan) (isRejecte
 
 func (s *simulation) step(before simulatedCluster) simulatedCluster {
 	planned := s.randomPlan(before)
-	isRejected, messages := s.judge(before, planned)
+	isRejected, messages := s.check(before, planned)
 	for range 2 {
-		if again, _ := s.judge(before, planned); again != isRejected {
+		if again, _ := s.check(before, planned); again != isRejected {
 			s.t.Errorf("sequence %d: the verdict depends on the order", s.seed)
 		}
 	}
@@ -183,7 +183,7 @@ func (s *simulation) step(before simulatedCluster) simulatedCluster {
 func (s *simulation) split(before simulatedCluster, planned simulatedPlan) {
 	c, messages := before, ""
 	for _, name := range slices.Sorted(maps.Keys(planned)) {
-		isRejected, more := s.judge(c, simulatedPlan{name: planned[name]})
+		isRejected, more := s.check(c, simulatedPlan{name: planned[name]})
 		if isRejected {
 			return
 		}

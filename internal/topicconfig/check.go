@@ -32,8 +32,8 @@ type Tiering struct {
 	MSK bool
 	// Service has the restrictions of a hosted service, or is nil if there are none.
 	Service *Rules
-	// Login is used to explain how to grant a missing permission.
-	Login problem.Login
+	// Principal is used to explain how to grant a missing permission.
+	Principal problem.Principal
 	// System is whether the brokers have tiered storage enabled.
 	System Support
 	// CheckIntervalMs is log.retention.check.interval.ms. If it is 0, Kafka's default is assumed.
@@ -198,7 +198,7 @@ func (c *check) suggest(key, bound string, n int64) string {
 func (c *check) accepts(key string, n int64) bool {
 	minimum := specsByKey[key].Limits.Min
 	if key == SegmentBytes {
-		minimum = LeastSegmentBytes
+		minimum = MinSegmentBytes
 	}
 	if c.MSK && c.isTiered() {
 		minimum = max(minimum, mskMinimums[key])

@@ -349,8 +349,8 @@ func TestCheck_LocalRetentionMatchesKafka(t *testing.T) {
 		d := draw(t)
 		problems := cluster(rapid.SampledFrom([]string{"", "3.9", "4.1", "4.4"}).Draw(t,
 			"on")).Check(parseChange(d.String()))
-		if refused := len(problems) > 0 && problems[0].Severity == problem.Error; refused == d.kafkaAccepts() {
-			t.Fatalf("%s: refused %v", d, refused)
+		if rejected := len(problems) > 0 && problems[0].Severity == problem.Error; rejected == d.kafkaAccepts() {
+			t.Fatalf("%s: refused %v", d, rejected)
 		}
 	})
 }
@@ -397,12 +397,12 @@ func TestCheck_SuggestedValuesAreValid(t *testing.T) {
 
 		problems := tiering.Check(parseChange(change))
 		for _, p := range problems {
-			offered := suggestion.FindStringSubmatch(p.Detail)
-			if offered == nil {
+			suggested := suggestion.FindStringSubmatch(p.Detail)
+			if suggested == nil {
 				continue
 			}
 
-			for _, q := range tiering.Check(parseChange(change + " " + p.At + "=" + offered[1])) {
+			for _, q := range tiering.Check(parseChange(change + " " + p.At + "=" + suggested[1])) {
 				same := func(old problem.Problem) bool { return old.Title == q.Title && old.At == q.At }
 				if same(p) || q.Severity == problem.Error && !slices.ContainsFunc(problems, same) {
 					t.Fatalf("%s\n%+v\nwith the suggested value: %+v", change, p, q)
@@ -410,7 +410,7 @@ func TestCheck_SuggestedValuesAreValid(t *testing.T) {
 			}
 
 			if tiering.Service != nil &&
-				(!tiering.Service.Allows(p.At) || tiering.Service.Check(p.At, offered[1]) != nil) {
+				(!tiering.Service.Allows(p.At) || tiering.Service.Check(p.At, suggested[1]) != nil) {
 				t.Fatalf("%+v: the service rejects the suggested value", p)
 			}
 		}

@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// MaxName is the maximum length of a topic name (Topic.java, Apache Kafka 4.4).
-const MaxName = 249
+// MaxNameLength is the maximum length of a topic name (Topic.java, Apache Kafka 4.4).
+const MaxNameLength = 249
 
 // CheckName checks a topic's name by the rules of Topic.java, Apache Kafka 4.4.
 func CheckName(name string) error {
@@ -25,8 +25,8 @@ func CheckName(name string) error {
 		return fmt.Errorf("%q contains %q, but only ASCII letters, digits, periods, underscores and hyphens "+
 			"are allowed",
 			name, []rune(name[bad:])[0])
-	case len(name) > MaxName:
-		return fmt.Errorf("%q has %d characters, but the maximum is %d", name, len(name), MaxName)
+	case len(name) > MaxNameLength:
+		return fmt.Errorf("%q has %d characters, but the maximum is %d", name, len(name), MaxNameLength)
 	}
 
 	return nil

@@ -7,10 +7,10 @@ package topicconfig
 // 4.4.
 
 const (
-	// LeastSegmentBytes is the minimum segment.bytes in Kafka 4.1 and later (LogConfig.java, Apache Kafka 4.1).
-	LeastSegmentBytes = 1 << 20
-	timeEntryBytes    = 12 // TimeIndex.java, Apache Kafka 4.4
-	yearMs            = 365 * dayMs
+	// MinSegmentBytes is the minimum segment.bytes in Kafka 4.1 and later (LogConfig.java, Apache Kafka 4.1).
+	MinSegmentBytes = 1 << 20
+	timeEntryBytes  = 12 // TimeIndex.java, Apache Kafka 4.4
+	yearMs          = 365 * dayMs
 )
 
 // checkSegmentSize checks the minimum of Kafka 4.1, whose brokers do not even start if an existing topic is below it.
@@ -18,12 +18,12 @@ const (
 // 4.0 upgrade notes announce that minimum, but 4.0 still accepts 14 bytes. Hosted services have their own limits.
 func checkSegmentSize(c *check) {
 	segment, ok := c.number(SegmentBytes)
-	if !ok || segment >= LeastSegmentBytes || c.Service != nil || c.MSK && c.isTiered() {
+	if !ok || segment >= MinSegmentBytes || c.Service != nil || c.MSK && c.isTiered() {
 		return
 	}
 
 	const title = "segment.bytes is too small"
-	suggestion := c.suggest(SegmentBytes, "at least ", LeastSegmentBytes)
+	suggestion := c.suggest(SegmentBytes, "at least ", MinSegmentBytes)
 	switch {
 	case c.Version.AtLeast(4, 1):
 		c.errorf(title, keys{SegmentBytes}, "has %s, which Kafka %s rejects.%s",

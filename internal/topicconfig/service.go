@@ -10,8 +10,8 @@ import (
 
 // Rules are the restrictions that a hosted service puts on topics.
 type Rules struct {
-	// MaxName is the maximum length of a topic name.
-	MaxName int
+	// MaxNameLength is the maximum length of a topic name.
+	MaxNameLength int
 	// ReplicationFactor is the required replication factor, or 0 if any is allowed.
 	ReplicationFactor int64
 
@@ -31,7 +31,7 @@ const (
 // supports is used: segment.bytes is an int, and indexes end at 1 GiB. No range includes -1, so retention.bytes must be
 // finite or omitted.
 func EventStreamsRules() Rules {
-	rules := Rules{MaxName: 200, ReplicationFactor: 3, keys: map[string]Spec{
+	rules := Rules{MaxNameLength: 200, ReplicationFactor: 3, keys: map[string]Spec{
 		"message.audit.enable": {Key: "message.audit.enable", Type: Bool},
 	}}
 	rules.allow(CleanupPolicy, RetentionMs)
@@ -45,7 +45,7 @@ func EventStreamsRules() Rules {
 // MSKExpressRules returns the restrictions of Amazon MSK Express brokers, which have no segment, index or tiered
 // storage settings (MSK Developer Guide, read and write configurations of Express brokers).
 func MSKExpressRules() Rules {
-	rules := Rules{MaxName: MaxName, ReplicationFactor: 3, keys: map[string]Spec{}}
+	rules := Rules{MaxNameLength: MaxNameLength, ReplicationFactor: 3, keys: map[string]Spec{}}
 	rules.allow(
 		CleanupPolicy, "compression.type", "delete.retention.ms", MaxMessageBytes, MessageTimestampAfterMaxMs,
 		"message.timestamp.before.max.ms", MessageTimestampType, "min.compaction.lag.ms", RetentionBytes, RetentionMs,
@@ -57,7 +57,7 @@ func MSKExpressRules() Rules {
 // ApsaraMQRules returns the restrictions of ApsaraMQ for Kafka (API alikafka 2019-09-16, UpdateTopicConfig). Its
 // segment size is fixed at 1 GiB ("When are historical messages deleted").
 func ApsaraMQRules() Rules {
-	rules := Rules{MaxName: MaxName, keys: map[string]Spec{}}
+	rules := Rules{MaxNameLength: MaxNameLength, keys: map[string]Spec{}}
 	rules.allow(
 		CleanupPolicy, MaxMessageBytes, "message.format.version", MessageTimestampType,
 		"message.timestamp.difference.max.ms", MinInsyncReplicas,

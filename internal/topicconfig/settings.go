@@ -122,7 +122,7 @@ func (s Spec) normalize(value string) (string, *InvalidError) {
 			items = slices.Compact(items)
 		}
 		return strings.Join(items, ","), nil
-	case Text:
+	case String:
 	}
 
 	return trimmed, nil

@@ -18,7 +18,7 @@ import (
 // The boundaries come from LogConfig.java and CompressionType.java, Apache Kafka 4.4.
 func TestValidate_Boundaries(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct{ key, allowed, refused, want string }{
+	for _, c := range []struct{ key, allowed, rejected, want string }{
 		{"compression.gzip.level", "-1", "0", "-1, or from 1 to 9"},
 		{"compression.gzip.level", "9", "10", "-1, or from 1 to 9"},
 		{"compression.lz4.level", "1", "0", "from 1 to 17"},
@@ -69,10 +69,10 @@ func TestValidate_Boundaries(t *testing.T) {
 		if errs := (topicconfig.Settings{c.key: c.allowed, "vendor.key": "x"}).Validate(); len(errs) != 0 {
 			t.Errorf("%s = %q is refused: %v", c.key, c.allowed, errs)
 		}
-		errs := topicconfig.Settings{c.key: c.refused}.Validate()
-		named := c.key + " = " + strconv.Quote(c.refused)
+		errs := topicconfig.Settings{c.key: c.rejected}.Validate()
+		named := c.key + " = " + strconv.Quote(c.rejected)
 		if len(errs) != 1 || !strings.HasPrefix(errs[0].Error(), named) || !strings.Contains(errs[0].Want, c.want) {
-			t.Errorf("%s = %q: %v, want one error with %q", c.key, c.refused, errs, c.want)
+			t.Errorf("%s = %q: %v, want one error with %q", c.key, c.rejected, errs, c.want)
 		}
 	}
 }
@@ -201,8 +201,8 @@ func TestRules_KeysAndRanges(t *testing.T) {
 	}
 
 	for _, c := range []struct {
-		rules                 topicconfig.Rules
-		key, allowed, refused string
+		rules                  topicconfig.Rules
+		key, allowed, rejected string
 	}{
 		{eventStreams, "retention.bytes", "102400", "102399"},
 		{eventStreams, "retention.bytes", "2199023255552", "2199023255553"},
@@ -223,8 +223,8 @@ func TestRules_KeysAndRanges(t *testing.T) {
 		if err := c.rules.Check(c.key, c.allowed); err != nil {
 			t.Errorf("%s = %s is refused: %v", c.key, c.allowed, err)
 		}
-		if c.rules.Check(c.key, c.refused) == nil {
-			t.Errorf("%s = %s is accepted", c.key, c.refused)
+		if c.rules.Check(c.key, c.rejected) == nil {
+			t.Errorf("%s = %s is accepted", c.key, c.rejected)
 		}
 	}
 

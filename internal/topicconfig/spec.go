@@ -87,7 +87,7 @@ type Type int
 
 // The types of topic settings. Keys that Kafka does not define are treated as strings.
 const (
-	Text Type = iota
+	String Type = iota
 	Bool
 	Int
 	Long
@@ -166,7 +166,7 @@ var specs = []Spec{
 	},
 	{"compression.lz4.level", Int, "9", between(1, 17), []string{"compression.lz4.level"}},
 	{
-		"compression.type", Text, "producer",
+		"compression.type", String, "producer",
 		oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"),
 		[]string{"compression.type"},
 	},
@@ -189,11 +189,11 @@ var specs = []Spec{
 	},
 	{MaxMessageBytes, Int, "1048588", atLeast(0), []string{"message.max.bytes"}},
 	{"message.downconversion.enable", Bool, "true", unrestricted, []string{"log.message.downconversion.enable"}},
-	{"message.format.version", Text, "3.0-IV1", unrestricted, []string{"log.message.format.version"}},
+	{"message.format.version", String, "3.0-IV1", unrestricted, []string{"log.message.format.version"}},
 	{MessageTimestampAfterMaxMs, Long, "3600000", atLeast(0), []string{"log.message.timestamp.after.max.ms"}},
 	{"message.timestamp.before.max.ms", Long, maxLong, atLeast(0), []string{"log.message.timestamp.before.max.ms"}},
 	{
-		MessageTimestampType, Text, "CreateTime",
+		MessageTimestampType, String, "CreateTime",
 		oneOf("CreateTime", "LogAppendTime"),
 		[]string{"log.message.timestamp.type"},
 	},

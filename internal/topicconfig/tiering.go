@@ -50,7 +50,7 @@ func checkClusterSupport(c *check) {
 		c.warnf("Tiered storage support cannot be checked", keys{RemoteStorageEnable},
 			"enables tiered storage, but the provider cannot read remote.log.storage.system.enable. If that is "+
 				"false, the apply will fail. %s",
-			c.Login.Grant(problem.Cluster, "DescribeConfigs"))
+			c.Principal.Grant(problem.Cluster, "DescribeConfigs"))
 	}
 }
 

@@ -73,7 +73,7 @@ func draw(s retention.Scenario, settings topicconfig.Settings) string {
 	if s.Rules, err = retention.ReadRules(settings); err != nil {
 		log.Fatal(err)
 	}
-	rows := []row{{"brokers", topicconfig.RetentionMs, s.Rules.RetentionMs, retention.Closed, retention.DeletedLocally}}
+	rows := []row{{"brokers", topicconfig.RetentionMs, s.Rules.RetentionMs, retention.Rolled, retention.DeletedLocally}}
 	if s.Rules.Tiered {
 		rows[0].setting, rows[0].limit = topicconfig.LocalRetentionMs, s.Rules.LocalMs
 		rows = append(rows, row{
@@ -94,7 +94,7 @@ func draw(s retention.Scenario, settings topicconfig.Settings) string {
 		fmt.Fprintf(&svg, `<rect class="%s" x="%d" y="%d" width="%d" height="22"/>`+"\n", class, from, y, to-from)
 	}
 
-	bar("open", left, at(retention.Closed), top)
+	bar("open", left, at(retention.Rolled), top)
 	for i, r := range rows {
 		y, gone := top+i*rowHeight, at(r.gone)
 		ms, _ := r.limit.Bounded()

@@ -9,9 +9,10 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Lie makes the cluster acknowledge and discard a topic's settings, on both creation and update. Some services treat
+// DiscardSettings makes the cluster acknowledge and discard a topic's settings, on both creation and update. Some
+// services treat
 // unsupported settings this way.
-func (f *Fake) Lie(topic string) (stop func()) {
+func (f *Fake) DiscardSettings(topic string) (stop func()) {
 	var stopped atomic.Bool
 	forget := func(request kmsg.Request) (kmsg.Response, error, bool) {
 		f.Cluster.KeepControl()

@@ -16,19 +16,19 @@ import (
 	"github.com/twmb/franz-go/pkg/kversion"
 )
 
-// FakeMoves adds partition reassignment to a fake cluster. kfake places replicas in a fixed pattern and ignores
+// FakeReassignments adds partition reassignment to a fake cluster. kfake places replicas in a fixed pattern and ignores
 // reassignments.
 //
 // Its responses to Metadata and to both reassignment requests bypass the fake's faults.
-type FakeMoves struct {
+type FakeReassignments struct {
 	fake  *Fake
 	relay *kgo.Client
 
-	mu     sync.Mutex
-	placed map[fakePartition]*fakeReplicas
-	last   int
-	behind int
-	onMove func()
+	mu      sync.Mutex
+	placed  map[fakePartition]*fakeReplicas
+	last    int
+	behind  int
+	onBegin func()
 }
 
 type fakePartition struct {
@@ -46,8 +46,8 @@ type fakeReplicas struct {
 // relayVersion marks our own metadata requests, which are passed to kfake. Clients use a newer version.
 const relayVersion = 12
 
-// Moves enables reassignments. By default, each finishes after it has been listed once.
-func (f *Fake) Moves(tb testing.TB) *FakeMoves {
+// Reassignments enables reassignments. By default, each finishes after it has been listed once.
+func (f *Fake) Reassignments(tb testing.TB) *FakeReassignments {
 	tb.Helper()
 	versions := kversion.Stable()
 	versions.SetMaxKeyVersion(int16(kmsg.Metadata), relayVersion)
@@ -56,7 +56,7 @@ func (f *Fake) Moves(tb testing.TB) *FakeMoves {
 		tb.Fatal(err)
 	}
 	tb.Cleanup(relay.Close)
-	m := &FakeMoves{fake: f, relay: relay, placed: map[fakePartition]*fakeReplicas{}, last: 1}
+	m := &FakeReassignments{fake: f, relay: relay, placed: map[fakePartition]*fakeReplicas{}, last: 1}
 	f.Cluster.ControlKey(int16(kmsg.Metadata), m.metadata)
 	f.Cluster.ControlKey(int16(kmsg.AlterPartitionAssignments), m.alter)
 	f.Cluster.ControlKey(int16(kmsg.ListPartitionReassignments), m.list)
@@ -65,21 +65,21 @@ func (f *Fake) Moves(tb testing.TB) *FakeMoves {
 
 // Place assigns a partition's replicas. Without brokers, the metadata reports an error, as for a partition that is not
 // ready.
-func (m *FakeMoves) Place(topic string, partition int32, brokers ...int32) {
+func (m *FakeReassignments) Place(topic string, partition int32, brokers ...int32) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.placed[fakePartition{topic, partition}] = &fakeReplicas{replicas: brokers}
 }
 
 // Begin starts a reassignment outside the provider.
-func (m *FakeMoves) Begin(topic string, partition int32, target ...int32) {
+func (m *FakeReassignments) Begin(topic string, partition int32, target ...int32) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.begin(fakePartition{topic, partition}, target)
 }
 
 // Last sets how many more listings show a reassignment before it finishes. If negative, it never finishes.
-func (m *FakeMoves) Last(listings int) {
+func (m *FakeReassignments) Last(listings int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.last = listings
@@ -89,14 +89,14 @@ func (m *FakeMoves) Last(listings int) {
 }
 
 // Lag omits a topic's last partition from a number of metadata responses, like a lagging broker.
-func (m *FakeMoves) Lag(answers int) {
+func (m *FakeReassignments) Lag(responses int) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.behind = answers
+	m.behind = responses
 }
 
 // Cancel cancels reassignments and restores the old replicas.
-func (m *FakeMoves) Cancel() {
+func (m *FakeReassignments) Cancel() {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, partition := range m.placed {
@@ -104,15 +104,15 @@ func (m *FakeMoves) Cancel() {
 	}
 }
 
-// OnMove registers a callback for when a client starts a reassignment.
-func (m *FakeMoves) OnMove(do func()) {
+// OnBegin registers a callback for when a client starts a reassignment.
+func (m *FakeReassignments) OnBegin(do func()) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.onMove = do
+	m.onBegin = do
 }
 
 // Replicas returns a partition's replicas as metadata shows them.
-func (m *FakeMoves) Replicas(topic string, partition int32) []int32 {
+func (m *FakeReassignments) Replicas(topic string, partition int32) []int32 {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if placed := m.placed[fakePartition{topic, partition}]; placed != nil {
@@ -122,7 +122,7 @@ func (m *FakeMoves) Replicas(topic string, partition int32) []int32 {
 }
 
 // begin lists both the old and the new replicas. The caller must hold the lock.
-func (m *FakeMoves) begin(at fakePartition, target []int32) {
+func (m *FakeReassignments) begin(at fakePartition, target []int32) {
 	partition := m.placed[at]
 	if partition == nil {
 		partition = &fakeReplicas{}
@@ -148,7 +148,7 @@ func except(list, other []int32) []int32 {
 }
 
 // metadata returns kfake's response with the replicas of placed partitions substituted.
-func (m *FakeMoves) metadata(request kmsg.Request) (kmsg.Response, error, bool) {
+func (m *FakeReassignments) metadata(request kmsg.Request) (kmsg.Response, error, bool) {
 	m.fake.Cluster.KeepControl()
 	asked, ok := request.(*kmsg.MetadataRequest)
 	if !ok || asked.Version <= relayVersion {
@@ -210,7 +210,7 @@ func (m *FakeMoves) metadata(request kmsg.Request) (kmsg.Response, error, bool) 
 }
 
 // alter starts reassignments.
-func (m *FakeMoves) alter(request kmsg.Request) (kmsg.Response, error, bool) {
+func (m *FakeReassignments) alter(request kmsg.Request) (kmsg.Response, error, bool) {
 	m.fake.Cluster.KeepControl()
 	alter, ok := request.(*kmsg.AlterPartitionAssignmentsRequest)
 	if !ok {
@@ -224,27 +224,27 @@ func (m *FakeMoves) alter(request kmsg.Request) (kmsg.Response, error, bool) {
 	response, _ := alter.ResponseKind().(*kmsg.AlterPartitionAssignmentsResponse)
 	begun := false // an empty request only checks the permission
 	for _, topic := range alter.Topics {
-		answer := kmsg.NewAlterPartitionAssignmentsResponseTopic()
-		answer.Topic = topic.Topic
+		result := kmsg.NewAlterPartitionAssignmentsResponseTopic()
+		result.Topic = topic.Topic
 		for _, partition := range topic.Partitions {
 			m.begin(fakePartition{topic.Topic, partition.Partition}, partition.Replicas)
 			begun = true
 			part := kmsg.NewAlterPartitionAssignmentsResponseTopicPartition()
 			part.Partition = partition.Partition
-			answer.Partitions = append(answer.Partitions, part)
+			result.Partitions = append(result.Partitions, part)
 		}
-		response.Topics = append(response.Topics, answer)
+		response.Topics = append(response.Topics, result)
 	}
 
-	if begun && m.onMove != nil {
-		m.onMove()
+	if begun && m.onBegin != nil {
+		m.onBegin()
 	}
 
 	return response, nil, true
 }
 
 // list returns the running reassignments, and finishes those that have been listed often enough.
-func (m *FakeMoves) list(request kmsg.Request) (kmsg.Response, error, bool) {
+func (m *FakeReassignments) list(request kmsg.Request) (kmsg.Response, error, bool) {
 	m.fake.Cluster.KeepControl()
 	list, ok := request.(*kmsg.ListPartitionReassignmentsRequest)
 	if !ok {
