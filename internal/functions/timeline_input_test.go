@@ -46,7 +46,7 @@ func TestReadTimeline_RejectsInvalidInputs(t *testing.T) {
 		_, err := ReadTimeline(all, TimelineDefaults{Platform: "kafka"})
 		var rejected *TimelineError
 		if !errors.As(err, &rejected) || rejected.Input != tt.input || !strings.Contains(err.Error(), tt.wantText) {
-			t.Errorf("%v: got %v, want %s refused with %q", tt.inputs, err, tt.input, tt.wantText)
+			t.Errorf("%v: got %v, want %s rejected with %q", tt.inputs, err, tt.input, tt.wantText)
 		}
 	}
 }

@@ -90,9 +90,8 @@ func (c *Client) brokersRestarting(factor int64, err error) bool {
 }
 
 // validate sends a validate-only request. After the first write of this process it sends nothing, because the write
-// itself
-// reports any error. A restarting broker is not a failure, since the write would wait for it; metadata lags behind the
-// controller, so the broker list is polled briefly.
+// itself reports any error. A restarting broker is not a failure, since the write would wait for it; metadata lags
+// behind the controller, so the broker list is polled briefly.
 //
 // In KRaft, a validate-only request uses as much controller mutation quota (KIP-599) as the write
 // (ReplicationControlManager.createTopic, Apache Kafka 4.4), so the first throttled one stops all validation.

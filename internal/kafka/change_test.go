@@ -95,10 +95,10 @@ func TestValidate_ChangeNothingAndStopAfterFirstWrite(t *testing.T) {
 func TestCreate_SucceedsAfterLostResponse(t *testing.T) {
 	t.Parallel()
 	for name, d := range map[string]kafkatest.Disturbance{
-		"the connection is cut after the answer":         {How: kafkatest.CutAfter, Times: 1},
-		"it is cut before the answer":                    {How: kafkatest.CutBefore, Times: 1},
-		"it is cut again and again":                      {How: kafkatest.CutAfter, Times: 3},
-		"the answer takes longer than the client's time": {How: kafkatest.Delay, By: 3 * time.Second, Times: 1},
+		"the connection is cut after the response": {How: kafkatest.CutAfter, Times: 1},
+		"it is cut before the response":            {How: kafkatest.CutBefore, Times: 1},
+		"it is cut again and again":                {How: kafkatest.CutAfter, Times: 3},
+		"the response exceeds the timeout":         {How: kafkatest.Delay, By: 3 * time.Second, Times: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -138,11 +138,11 @@ func TestCreate_DoesNotAdoptForeignTopic(t *testing.T) {
 		settings   map[string]string
 		lost       *kafkatest.Disturbance
 	}{
-		"no answer was lost": {3, map[string]string{"retention.ms": "60000"}, nil},
-		"other partitions":   {4, map[string]string{"retention.ms": "60000"}, lost},
-		"another value":      {3, map[string]string{"retention.ms": "60001"}, lost},
-		"a setting less":     {3, nil, lost},
-		"a setting more":     {3, map[string]string{"retention.ms": "60000", "segment.ms": "1"}, lost},
+		"no response was lost": {3, map[string]string{"retention.ms": "60000"}, nil},
+		"other partitions":     {4, map[string]string{"retention.ms": "60000"}, lost},
+		"another value":        {3, map[string]string{"retention.ms": "60001"}, lost},
+		"a setting less":       {3, nil, lost},
+		"a setting more":       {3, map[string]string{"retention.ms": "60000", "segment.ms": "1"}, lost},
 	} {
 		t.Run(name, func(t *testing.T) {
 			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -184,9 +184,9 @@ func TestCreate_SendsNothingForExistingTopic(t *testing.T) {
 func TestCreate_ReturnsTopicWhenInterrupted(t *testing.T) {
 	t.Parallel()
 	for name, d := range map[string]kafkatest.Disturbance{
-		"the answer is slow":            {Request: "CreateTopics", Writes: true, How: kafkatest.Delay, By: time.Second},
+		"the response is slow":          {Request: "CreateTopics", Writes: true, How: kafkatest.Delay, By: time.Second},
 		"the topic's metadata are slow": {Request: "Metadata", How: kafkatest.Delay, By: time.Second},
-		"the answer is lost": {
+		"the response is lost": {
 			Request: "CreateTopics", Writes: true, How: kafkatest.Delay, By: 4 * time.Second,
 		},
 	} {
@@ -288,7 +288,7 @@ func TestSetPartitions_SucceedsAfterLostResponse(t *testing.T) {
 	var response *kafka.Error
 	err := client.SetPartitions(deadline(t, 20*time.Second), "t", 4)
 	if !errors.As(err, &response) || response.Code != "INVALID_PARTITIONS" {
-		t.Errorf("a refusal short of the goal: %v", err)
+		t.Errorf("want an error while the target is not reached: %v", err)
 	}
 }
 
@@ -316,7 +316,7 @@ func TestSnapshot_ReportsAuthorizedOperations(t *testing.T) {
 		authorized := snapshot.Topics["t"].AuthorizedOperations
 		if snapshot.ReadOnly != c.readOnly || authorized.Grants(kafka.OperationAlter) != c.alters ||
 			authorized.Denies(kafka.OperationAlter) == c.alters {
-			t.Errorf("%s: read-only %t, rights %b", name, snapshot.ReadOnly, authorized)
+			t.Errorf("%s: read-only %t, operations %b", name, snapshot.ReadOnly, authorized)
 		}
 		if n := fake.Requests()["CreateTopics"]; c.readOnly != (n == 0) {
 			t.Errorf("%s: %d creations were asked about", name, n)
@@ -414,6 +414,6 @@ func TestValidate_TolerateRestartingBroker(t *testing.T) {
 	}
 
 	if err := client.ValidateCreate(ctx, four); err == nil {
-		t.Error("a factor that there never were brokers for was not refused")
+		t.Error("a replication factor above the cluster's size was accepted")
 	}
 }

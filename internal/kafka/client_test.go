@@ -159,7 +159,7 @@ func TestSnapshot_UnreadableIsNotEmpty(t *testing.T) {
 	}
 
 	if !strings.HasPrefix(response.Broker, "broker ") {
-		t.Errorf("who answered: %q", response.Broker)
+		t.Errorf("responding broker: %q", response.Broker)
 	}
 
 	if err := client.Lookup(deadline(t, 10*time.Second), "nobody"); !kafka.IsUnknownTopic(err) {

@@ -77,10 +77,10 @@ func TestConnect_GivesUpInTime(t *testing.T) {
 		err           error
 		after, before time.Duration
 	}{
-		"a name that does not exist":     {&net.DNSError{IsNotFound: true}, 0, 4 * time.Second},
-		"TLS against a plain listener":   {io.EOF, 0, 4 * time.Second},
-		"a port on which nobody listens": {syscall.ECONNREFUSED, 7 * time.Second, 9 * time.Second},
-		"a firewall":                     {syscall.EHOSTUNREACH, 25 * time.Second, 30 * time.Second},
+		"a name that does not exist":   {&net.DNSError{IsNotFound: true}, 0, 4 * time.Second},
+		"TLS against a plain listener": {io.EOF, 0, 4 * time.Second},
+		"a closed port":                {syscall.ECONNREFUSED, 7 * time.Second, 9 * time.Second},
+		"a firewall":                   {syscall.EHOSTUNREACH, 25 * time.Second, 30 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {

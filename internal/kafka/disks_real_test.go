@@ -96,10 +96,10 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 		t.Fatalf("%+v, %v", disks.Brokers, err)
 	}
 
-	holds := func(name string) int64 { return disks.Topics[name].ReplicaBytes * topics[name].replicas }
+	sizeOf := func(name string) int64 { return disks.Topics[name].ReplicaBytes * topics[name].replicas }
 	stored := int64(left)
 	for name := range disks.Topics {
-		stored += holds(name)
+		stored += sizeOf(name)
 	}
 
 	cluster := &plan.Cluster{Topics: states}
@@ -107,16 +107,16 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 	offsets := client.Offsets(ctx)
 	for _, change := range []struct{ before, after, verdict string }{
 		{"day", "half", "passes"},
-		{"day", "three", "refused"},
-		{"day", "forever", "refused"},
+		{"day", "three", "rejected"},
+		{"day", "forever", "rejected"},
 		{"day", "sized", "passes"},
-		{"sized", "day", "refused"},
+		{"sized", "day", "rejected"},
 		{"compact", "day", "warned"},
 		{"day", "compact", "warned"},
 		{"day", "spread", "passes"},
-		{"day", "replicas", "refused"},
+		{"day", "replicas", "rejected"},
 		{"day", "local", "passes"},
-		{"local", "day", "refused"},
+		{"local", "day", "rejected"},
 	} {
 		// Only this topic has a rate, so that the growth of the others does not decide.
 		ledger := storagelimit.NewLedger(cluster, settings, &storagelimit.Measurements{
@@ -125,24 +125,24 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 		ledger.Add(storagelimit.Change{Topic: change.before, States: []plan.State{states[change.after]}})
 		got, why := "passes", ""
 		for _, found := range storagelimit.NewChecker(ledger, storagelimit.Error).Check(change.before) {
-			got, why = "refused", strings.SplitN(found.Detail, "\n", 2)[0]
+			got, why = "rejected", strings.SplitN(found.Detail, "\n", 2)[0]
 			if found.Severity == problem.Warning {
 				got = "warned"
 			}
 		}
 
 		review := storagelimit.NewReview(ledger, nil)
-		expected := holds(change.before) + review.Peak.Int64() - review.Live.Int64()
+		expected := sizeOf(change.before) + review.Peak.Int64() - review.Live.Int64()
 		t.Logf("| %s -> %s | %s | %s | %d | %d | %d |",
-			change.before, change.after, got, why, holds(change.before), expected, holds(change.after))
+			change.before, change.after, got, why, sizeOf(change.before), expected, sizeOf(change.after))
 		if got != change.verdict {
 			t.Errorf("%s -> %s: %s, want %s", change.before, change.after, got, change.verdict)
 		}
 
 		// A rate measured from 20 records is slightly too high. The topic "forever" is far from its final size.
-		if is := holds(change.after); is > expected*105/100 && got != "warned" ||
-			got == "refused" && change.after != "forever" && is < expected*85/100 {
-			t.Errorf("%s -> %s: expected %d bytes, is %d", change.before, change.after, expected, is)
+		if actual := sizeOf(change.after); actual > expected*105/100 && got != "warned" ||
+			got == "rejected" && change.after != "forever" && actual < expected*85/100 {
+			t.Errorf("%s -> %s: expected %d bytes, is %d", change.before, change.after, expected, actual)
 		}
 	}
 }

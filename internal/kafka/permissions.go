@@ -12,8 +12,7 @@ import (
 )
 
 // AuthorizedOperations is a principal's authorized operations (KIP-430), as a bit set of AclOperation codes. For a
-// topic, 0 means
-// that the cluster does not report them.
+// topic, 0 means that the cluster does not report them.
 type AuthorizedOperations int32
 
 // Operation is an ACL operation.
@@ -45,8 +44,7 @@ func (r AuthorizedOperations) allowWrites() bool {
 }
 
 // operationsFrom converts a topic's authorized operations. Metadata lists a topic only to principals with Describe, so
-// a
-// set without Describe means that the cluster does not report operations.
+// a set without Describe means that the cluster does not report operations.
 func operationsFrom(bits int32) AuthorizedOperations {
 	if authorized := AuthorizedOperations(bits); bits != math.MinInt32 && authorized.Grants(OperationDescribe) {
 		return authorized

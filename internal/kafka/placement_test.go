@@ -113,7 +113,7 @@ func TestPlace_RemovesOutOfSyncReplicasAndKeepsLeader(t *testing.T) {
 		{"the preferred leader too", []int64{1, 2, 3}, []int64{2, 3}, 2, 2, []int64{2, 3}},
 		{"a dead broker's replica goes", []int64{9, 1, 2}, []int64{9, 1, 2}, 1, 2, []int64{1, 2}},
 		{"the leader stays", []int64{1, 2, 3}, []int64{1, 2, 3}, 3, 2, []int64{1, 3}},
-		{"nobody is in sync", []int64{1, 2, 3}, nil, -1, 1, []int64{1}},
+		{"no replica is in sync", []int64{1, 2, 3}, nil, -1, 1, []int64{1}},
 	} {
 		partition := Assignment{Replicas: c.replicas, InSync: c.inSync, Leader: c.leader}
 		if diff := cmp.Diff([][]int64{c.want}, place([]Assignment{partition}, brokers, c.factor)); diff != "" {

@@ -52,7 +52,7 @@ func TestRealCreate_WaitsForTheMutationQuota(t *testing.T) {
 	took := time.Since(start)
 	t.Logf("%d topics in %v", topics, took.Round(time.Millisecond))
 	if took < timeout {
-		t.Errorf("%d topics took %v: the quota held nothing back", topics, took)
+		t.Errorf("%d topics took %v: the quota did not throttle them", topics, took)
 	}
 
 	listed, err := admin.ListTopics(t.Context())

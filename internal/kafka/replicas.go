@@ -41,7 +41,8 @@ func (m Reassignment) String() string {
 // in sync and the surplus ones are removed, or until ctx ends.
 //
 // It joins a running reassignment to the same factor, so an interrupted run can resume. Any other reassignment of the
-// topic causes a [*MovingError]. It returns a [*BrokersError] if there are too few brokers, and an [*UnfinishedError]
+// topic causes a [*ReassigningError]. It returns a [*BrokersError] if there are too few brokers, and an
+// [*UnfinishedError]
 // if the wait ends first.
 func (c *Client) SetReplicationFactor(ctx context.Context, name string, factor int64) error {
 	brokers, err := c.brokersFor(ctx, name, factor)
@@ -163,8 +164,7 @@ func (c *Client) awaitReplicas(
 }
 
 // awaitReassignments waits until the topic's reassignments finish, and then elects the preferred leaders. last lists
-// the
-// reassignments that are running at the start.
+// the reassignments that are running at the start.
 func (c *Client) awaitReassignments(ctx context.Context, name string, factor int64, last []Reassignment) error {
 	err := c.retry(ctx, func() error {
 		reassigning, err := c.listReassignments(ctx)

@@ -120,7 +120,7 @@ func TestSetReplicationFactor_ReportsUnfinishedReassignment(t *testing.T) {
 	t.Parallel()
 	for name, prepare := range map[string]func(reassignments *kafkatest.FakeReassignments){
 		"deadline": func(reassignments *kafkatest.FakeReassignments) { reassignments.Last(-1) },
-		"cancelled by somebody": func(reassignments *kafkatest.FakeReassignments) {
+		"canceled externally": func(reassignments *kafkatest.FakeReassignments) {
 			reassignments.OnBegin(func() { go reassignments.Cancel() })
 		},
 	} {

@@ -125,7 +125,7 @@ func TestAWSMechanism_UsesSignatureVersion4(t *testing.T) {
 	for _, one := range []struct{ name, address, setting, signed, token string }{
 		{"region of the name", "b-1.orders.a1b2c3.c2.kafka.eu-west-1.amazonaws.com:9098", "", "eu-west-1", ""},
 		{"serverless, with a session", serverless, "", "us-gov-west-1", session},
-		{"setting beside another name", "kafka.internal.example:9098", "eu-central-1", "eu-central-1", session},
+		{"explicit region with a custom host", "kafka.internal.example:9098", "eu-central-1", "eu-central-1", session},
 		{"setting against the name", "b-1.x.c2.kafka.eu-west-1.amazonaws.com:9098", "eu-west-2", "eu-west-2", ""},
 	} {
 		t.Run(one.name, func(t *testing.T) {

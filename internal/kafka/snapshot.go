@@ -195,9 +195,8 @@ func (c *Client) metadataByBroker(
 }
 
 // MayDescribeAll reports whether the principal may describe every topic with the prefix, which must be the same in all
-// calls.
-// A topic listing silently omits unauthorized topics, so this requests a random name: Kafka reports it as unknown only
-// to principals that may describe it.
+// calls. A topic listing silently omits unauthorized topics, so this requests a random name: Kafka reports it as
+// unknown only to principals that may describe it.
 func (c *Client) MayDescribeAll(ctx context.Context, prefix string) (bool, error) {
 	ask := func(prefix string) func() (bool, error) {
 		return func() (bool, error) {

@@ -10,8 +10,7 @@ import (
 )
 
 // DiscardSettings makes the cluster acknowledge and discard a topic's settings, on both creation and update. Some
-// services treat
-// unsupported settings this way.
+// services treat unsupported settings this way.
 func (f *Fake) DiscardSettings(topic string) (stop func()) {
 	var stopped atomic.Bool
 	forget := func(request kmsg.Request) (kmsg.Response, error, bool) {

@@ -29,7 +29,7 @@ func (f *Fake) HideDisks(broker int32) {
 	})
 }
 
-// completeDisks puts the sizes into an answer.
+// completeDisks adds the configured sizes to a response.
 func (f *Fake) completeDisks(response kmsg.Response) bool {
 	described, ok := response.(*kmsg.DescribeLogDirsResponse)
 	f.mu.Lock()

@@ -206,7 +206,7 @@ func (c *RealClient) BeginReassignment(ctx context.Context, topic string, to int
 	return err
 }
 
-// CancelReassignment cancels the reassignment that BeginMove started.
+// CancelReassignment cancels the reassignment that BeginReassignment started.
 func (c *RealClient) CancelReassignment(ctx context.Context, topic string) error {
 	cancel := kadm.AlterPartitionAssignmentsReq{topic: {0: nil}}
 	if _, err := c.admin.AlterPartitionAssignments(ctx, cancel); err != nil {

@@ -197,7 +197,7 @@ func TestRealNames(t *testing.T) {
 	} {
 		offline := topicconfig.CheckName(name) != nil
 		if broker := client.ValidateCreate(t.Context(), RealTopic{Name: name}); offline != (broker != nil) {
-			t.Errorf("%q: refused offline: %v, the broker: %v", name, offline, broker)
+			t.Errorf("%q: rejected offline: %v, the broker: %v", name, offline, broker)
 		}
 	}
 }

@@ -115,8 +115,7 @@ func checkCounts(c *Cluster, change Change) []problem.Problem {
 }
 
 // checkMinInSyncReplicas warns if min.insync.replicas exceeds the replication factor. Kafka 3.7 and later cap it
-// (KAFKA-15583), so
-// an inherited value is harmless there.
+// (KAFKA-15583), so an inherited value is harmless there.
 func checkMinInSyncReplicas(c *Cluster, change Change) []problem.Problem {
 	const key = topicconfig.MinInsyncReplicas
 	if !change.changesReplicas() && !keysOf(change.Settings)[key] || change.After.Unknown[key] {

@@ -88,8 +88,7 @@ func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) 
 }
 
 // measurePartition measures one partition, assuming records of equal size. size is its size on a broker. record is the
-// topic's
-// average record size, which is used if all data is in the remote tier. Unknown arguments are nil.
+// topic's average record size, which is used if all data is in the remote tier. Unknown arguments are nil.
 func (l Loss) measurePartition(size, record *big.Rat, at *measurement.Offsets) (total, lost volume) {
 	aged := l.byTime() && !l.gaps
 	limit, sized := l.bytes.Bounded()

@@ -167,7 +167,7 @@ func TestCheck_AllowsNewTopicDuringBrokerRestart(t *testing.T) {
 	c := cluster(nil)
 	c.BrokerIDs = []int64{1, 2}
 	if problems := c.Check(c.Diff(nil, topicConfig("new", 1, 3, nil))); problems != nil {
-		t.Errorf("refused: %+v", problems)
+		t.Errorf("rejected: %+v", problems)
 	}
 }
 

@@ -62,8 +62,7 @@ func (c *Cluster) States(name string, topic *Change, tiers *TieredStorageChange)
 }
 
 // CheckTieredStorage validates the tiered storage resource's change against the planned topic, or against the existing
-// one if
-// topic is nil.
+// one if topic is nil.
 func (c *Cluster) CheckTieredStorage(name string, live State, topic *Change,
 	tiers TieredStorageChange,
 ) []problem.Problem {
@@ -116,9 +115,8 @@ func keysOf(change topicconfig.Change) map[string]bool {
 }
 
 // isTieredStorageKey reports whether a setting belongs to tiered storage. A topic resource manages these settings only
-// while its
-// config lists remote.storage.enable. Removing that key leaves them unchanged, because disabling tiered storage would
-// delete the remote data.
+// while its config lists remote.storage.enable. Removing that key leaves them unchanged, because disabling tiered
+// storage would delete the remote data.
 func isTieredStorageKey(key string) bool {
 	return slices.Contains(topicconfig.TieredKeys(), key) || slices.Contains(topicconfig.DeleteOnDisableKeys(), key)
 }
@@ -165,8 +163,7 @@ func (c *Cluster) withConsent(live State, change topicconfig.Change, mayDeleteRe
 }
 
 // allowsRemoteDeletion reports whether a configuration allows deleting remote data, through the attribute or the
-// platform's flag.
-// The flag takes precedence, because it is what the cluster receives.
+// platform's flag. The flag takes precedence, because it is what the cluster receives.
 func allowsRemoteDeletion(topic Topic) bool {
 	flag, isSet := topic.Settings[topicconfig.RemoteLogDeleteOnDisable]
 	policy := topic.Settings[topicconfig.MSKDisablePolicy]

@@ -139,7 +139,7 @@ provider "kafkastorage" {
 	w := tftest.NewWorkspace(t, configuration(""))
 	w.Apply(tftest.Failure).Contains(t, "Error: Provider setting is missing", "Set sasl.password")
 	if fake.Has("t") {
-		t.Error("created without a login")
+		t.Error("the topic was created without authentication")
 	}
 	w = tftest.NewWorkspace(t, configuration("a-password"))
 	w.Plan(tftest.Changes).Omits(t, "Error", "Warning")
@@ -149,8 +149,7 @@ provider "kafkastorage" {
 }
 
 // runAuthenticationExample plans an authentication example with the files and secrets that its comment mentions. No
-// broker
-// responds, so it only shows that the settings are accepted; other tests authenticate against real clusters.
+// broker responds, so it only shows that the settings are accepted; other tests authenticate against real clusters.
 func runAuthenticationExample(t *testing.T, text string) {
 	t.Helper()
 	authority, err := kafkatest.NewAuthority("example")

@@ -18,9 +18,8 @@ import (
 )
 
 // contract describes the provider's public interface by path, such as `resource.kafkastorage_topic.partitions`. `*`
-// stands
-// for the elements of a list or map. Each path has traits: its type, its schema flags, and the defaults and environment
-// variables in its description.
+// stands for the elements of a list or map. Each path has traits: its type, its schema flags, and the defaults and
+// environment variables in its description.
 type contract map[string][]string
 
 // restrictions are the traits that break configurations when they are added. All others break them when they are

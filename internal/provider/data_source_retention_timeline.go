@@ -71,8 +71,7 @@ func (d *retentionTimelineDataSource) Read(
 }
 
 // readDefaults reads the defaults of the inputs from the topic and its cluster. If the topic does not exist yet but
-// config is
-// set, it uses the cluster's topic defaults.
+// config is set, it uses the cluster's topic defaults.
 func (d *retentionTimelineDataSource) readDefaults(
 	ctx context.Context, inputs map[string]attr.Value,
 ) (functions.TimelineDefaults, diag.Diagnostics) {

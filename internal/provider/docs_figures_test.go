@@ -123,7 +123,7 @@ func TestDocs_RetentionOutputs(t *testing.T) {
 
 	for name, value := range outputs {
 		if text, _ := value.(string); !strings.Contains(page, "\n"+strings.TrimSpace(text)+"\n```") {
-			t.Errorf("the guide does not show the answer of %s:\n%s", name, text)
+			t.Errorf("the guide does not show output %s:\n%s", name, text)
 		}
 	}
 }

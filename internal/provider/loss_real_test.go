@@ -80,8 +80,7 @@ func randomLoss(r *rand.Rand, i int) lossCase {
 }
 
 // awaitRetentionCheck waits until a retention check has covered all topics. Three successive deletions in a sentinel
-// topic imply
-// one complete check between them.
+// topic imply one complete check between them.
 func (c realCluster) awaitRetentionCheck(rounds *int64) {
 	c.t.Helper()
 	for range 3 {

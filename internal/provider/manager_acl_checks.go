@@ -12,7 +12,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 )
 
-// checkExclusive rejects an exclusive resource beside another resource with the same identity.
+// checkExclusive rejects an exclusive resource if another resource has the same identity.
 func (m *aclManager) checkExclusive(plan *accessModel) []problem.Problem {
 	if !plan.hasIdentity() {
 		return nil

@@ -75,7 +75,7 @@ func (n *nameUse) keeps(name string, diags *diag.Diagnostics) bool {
 	if !n.beginDelete(name) {
 		return false
 	}
-	diags.AddWarning("Topic was kept", fmt.Sprintf("%q now belongs to another resource in this apply, so it was "+
-		"not deleted.", name))
+	diags.AddWarning("Topic was kept", fmt.Sprintf("Topic %q now belongs to another resource in this apply, so it "+
+		"was not deleted.", name))
 	return true
 }

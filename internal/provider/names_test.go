@@ -164,8 +164,7 @@ func TestNames_RefactoringLosesNoData(t *testing.T) {
 }
 
 // applyRefactorings applies a sequence of random refactorings. Even seeds use topic resources, and odd seeds tiered
-// storage
-// resources.
+// storage resources.
 func applyRefactorings(t *testing.T, seed uint64, steps int) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -225,7 +224,7 @@ func applyRefactorings(t *testing.T, seed uint64, steps int) {
 		apply := []string{"apply", "-no-color", "-auto-approve", "-parallelism=" + parallelism}
 		got := w.Run(append(apply, change.options...)...)
 		rejected := got.Code != 0
-		t.Logf("%s: %s, adopt %v, parallelism %s: refused %v", kind, change.what, adopt, parallelism, rejected)
+		t.Logf("%s: %s, adopt %v, parallelism %s: rejected %v", kind, change.what, adopt, parallelism, rejected)
 		if rejected && change.legal {
 			t.Errorf("a valid change was rejected:\n%s", got.Text)
 		}

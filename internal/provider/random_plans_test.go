@@ -170,7 +170,7 @@ func TestRandomPlans_MatchOracle(t *testing.T) {
 				t.Setenv("KAFKASTORAGE_ACCOUNTING", accounting)
 				t.Setenv("KAFKASTORAGE_CAPACITY_BYTES", capacity)
 				if rejected := planIsRejected(t, fake, states, p.planned); rejected != want {
-					t.Errorf("cluster %d, %s: refused %v, by the sum %v: %+v", cluster, accounting, rejected, want, p)
+					t.Errorf("cluster %d, %s: rejected %v, by the sum %v: %+v", cluster, accounting, rejected, want, p)
 				}
 				if want {
 					rejections[accounting]++

@@ -136,7 +136,8 @@ func (r *reporter) isFirst(title string) bool {
 func (r *reporter) unreadable(name string, err error) diag.Diagnostic {
 	return diag.NewErrorDiagnostic(
 		"Topic cannot be read",
-		strings.TrimSpace(fmt.Sprintf("%q: %s\n%s", name, sentence(err), r.session.settings.MissingPermission(err))),
+		strings.TrimSpace(fmt.Sprintf("Reading topic %q failed: %s\n%s",
+			name, sentence(err), r.session.settings.MissingPermission(err))),
 	)
 }
 

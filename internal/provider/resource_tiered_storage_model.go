@@ -57,8 +57,7 @@ func (m *tieredStorageModel) settings() (settings topicconfig.Settings, unknown 
 }
 
 // managedTieredSettings returns the settings that the resource manages: the effective remote.storage.enable, and the
-// topic's
-// overrides of the others.
+// topic's overrides of the others.
 func managedTieredSettings(overrides, effective topicconfig.Settings) topicconfig.Settings {
 	prior := topicconfig.Settings{topicconfig.RemoteStorageEnable: strconv.FormatBool(effective.IsTiered())}
 	for key := range tieredAttributes {

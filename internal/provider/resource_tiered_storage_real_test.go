@@ -158,7 +158,7 @@ func TestRealTiered_RulesMatchEachKafkaVersion(t *testing.T) {
 
 			slices.Sort(got)
 			if got = slices.Compact(got); !slices.Equal(got, want) {
-				t.Errorf("the plan refuses %v, the brokers %v", got, want)
+				t.Errorf("the plan rejects %v, the brokers %v", got, want)
 			}
 		})
 	}

@@ -216,7 +216,7 @@ func TestTieredStorage_PlatformAndVersionRules(t *testing.T) {
 	w.ExpectError("", titleCannotDisable)
 	w.ExpectError(tiered(`"t"`, "copy_disabled = true"), titleTooNew)
 	if got := fake.Overrides("t")["remote.storage.enable"]; got != "true" {
-		t.Errorf("a refused plan has changed the topic: %q", got)
+		t.Errorf("a rejected plan has changed the topic: %q", got)
 	}
 }
 

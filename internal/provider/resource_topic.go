@@ -135,8 +135,7 @@ func (m *topicModel) setComputed(c *cluster, topic kafka.Topic) {
 }
 
 // managesAfterAdoption reports whether the resource manages an override of an adopted topic. Managed overrides that
-// config omits
-// are removed during adoption, because the next plan would remove them anyway.
+// config omits are removed during adoption, because the next plan would remove them anyway.
 func managesAfterAdoption(key string, wanted topicconfig.Settings) bool {
 	_, listed := wanted[key]
 	return listed || managesUnlisted(key, wanted, false)

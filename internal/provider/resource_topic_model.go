@@ -165,8 +165,7 @@ func mergeConfig(prior types.Map, topic kafka.Topic, imported bool) types.Map {
 }
 
 // managesUnlisted reports whether an override that config omits counts as drift. Replication throttles belong to
-// whoever runs a
-// reassignment. Tiered storage settings belong to the tiered storage resource, unless config lists
+// whoever runs a reassignment. Tiered storage settings belong to the tiered storage resource, unless config lists
 // remote.storage.enable.
 func managesUnlisted(key string, configured topicconfig.Settings, imported bool) bool {
 	switch {

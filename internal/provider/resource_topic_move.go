@@ -13,8 +13,7 @@ import (
 )
 
 // topicMoveSources lists the resource types that a moved block can convert, with their attributes for the topic name
-// and
-// deletion protection.
+// and deletion protection.
 var topicMoveSources = map[string]struct{ name, protection string }{
 	// https://registry.terraform.io/providers/Mongey/kafka/latest/docs/resources/topic
 	"kafka_topic": {name: "name"},

@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 )
 
-// What is not a topic of a known provider is refused, and never becomes a topic without a name.
+// An unsupported source must never become a topic without a name.
 func TestMove_RejectsUnsupportedSources(t *testing.T) {
 	t.Parallel()
 	server, _ := schemas(t)
@@ -29,7 +29,7 @@ func TestMove_RejectsUnsupportedSources(t *testing.T) {
 	}
 }
 
-// With two moved blocks in a row, the second one moves what the first has made.
+// The source of the second moved block is this provider's own resource.
 func TestMove_SupportsChainedMovedBlocks(t *testing.T) {
 	t.Parallel()
 	server, _ := schemas(t)

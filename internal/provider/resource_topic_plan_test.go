@@ -75,7 +75,7 @@ func TestTopic_ValidatesNamesAndValuesOffline(t *testing.T) {
 	w.Write(bad.String())
 	got := w.MustRun(tftest.Failure, "validate", "-no-color")
 	if got.Count("Error: "+titleSetting) != len(settings) || got.Count("Error: "+titleName) != len(names) {
-		t.Errorf("want %d settings and %d names refused:\n%s", len(settings), len(names), got.Text)
+		t.Errorf("want %d settings and %d names rejected:\n%s", len(settings), len(names), got.Text)
 	}
 	if requests := fake.Requests(); len(requests) != 0 {
 		t.Errorf("unexpected requests: %v", requests)
@@ -121,12 +121,12 @@ func TestTopicConfig_SensitiveValuesNeverDrift(t *testing.T) {
 
 	w.Converge(configured(`"vendor.secret" = "s3", "retention.ms" = 1000`))
 	// The provider cannot detect these changes.
-	alter(t, fake, "t", map[string]string{"vendor.token": "somebody else's", "vendor.secret": "changed by hand"})
+	alter(t, fake, "t", map[string]string{"vendor.token": "set elsewhere", "vendor.secret": "changed elsewhere"})
 	w.Plan(tftest.NoChanges)
 	w.ExpectState(topicT, map[string]string{"config": `{"retention.ms":"1000","vendor.secret":"s3"}`})
 	w.Converge(configured(`"vendor.secret" = "s3", "retention.ms" = 2000`))
 	want := map[string]string{
-		"vendor.secret": "changed by hand", "vendor.token": "somebody else's", "retention.ms": "2000",
+		"vendor.secret": "changed elsewhere", "vendor.token": "set elsewhere", "retention.ms": "2000",
 	}
 
 	expectOverrides(t, fake, "t", want)

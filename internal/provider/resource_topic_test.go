@@ -213,8 +213,7 @@ func TestTopic_Adoption(t *testing.T) {
 }
 
 // reassignableTopic applies a topic with one replica on a fake cluster that supports reassignments. Partition 0 is on
-// broker 0,
-// and partition 1 on broker 1.
+// broker 0, and partition 1 on broker 1.
 func reassignableTopic(t *testing.T) (*tftest.Workspace, *kafkatest.FakeReassignments) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -364,7 +363,7 @@ func TestTopicRead_KeepsTopicMissingFromOneBroker(t *testing.T) {
 	fake.Fail(t, kafkatest.Fault{ // both when listing all topics and when looking up this one
 		Request: "Metadata", Topic: "t", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2,
 	})
-	w.Plan(tftest.Failure).Contains(t, "Error: Brokers disagree", `"t" is on broker`)
+	w.Plan(tftest.Failure).Contains(t, "Error: Brokers have inconsistent metadata", `"t" is on broker`)
 	w.Plan(tftest.NoChanges)
 }
 

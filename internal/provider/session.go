@@ -161,9 +161,10 @@ func (s *session) find(ctx context.Context, c *cluster, name string) (kafka.Topi
 	if !hidden {
 		if err = s.client.Lookup(ctx, name); kafka.IsUnknownTopic(err) {
 			if broker := s.client.BrokerWith(ctx, name); broker != "" {
-				return kafka.Topic{}, false, diag.Diagnostics{diag.NewErrorDiagnostic("Brokers disagree",
-					fmt.Sprintf("%q is on %s, and another broker does not know it. Plan again when the brokers have "+
-						"caught up.", name, broker))}
+				return kafka.Topic{}, false, diag.Diagnostics{diag.NewErrorDiagnostic("Brokers have inconsistent "+
+					"metadata",
+					fmt.Sprintf("Topic %q is on %s, but is missing from another broker's metadata. Plan again when "+
+						"the brokers have caught up.", name, broker))}
 			}
 			return kafka.Topic{}, false, nil
 		}
@@ -210,10 +211,9 @@ func (s *session) usage(ctx context.Context, c *cluster, topic string) storageli
 func (p planned) checkOwner(topic string) []problem.Problem {
 	for _, key := range p.topicKeys {
 		if slices.Contains(p.tierKeys, key) {
-			return []problem.Problem{problem.Errorf(key, "Tiered settings have two owners",
-				"%q: %s is in the topic's config and in a kafkastorage_topic_tiered_storage. Keep one.\n"+
-					"To stop managing it in the tiered resource and keep the setting, replace that resource block "+
-					"by:\n"+
+			return []problem.Problem{problem.Errorf(key, "Tiered storage setting is managed by two resources",
+				"Topic %q has %s both in its config and in a kafkastorage_topic_tiered_storage. Keep only one.\n"+
+					"To manage it in config, replace the tiered storage resource with:\n"+
 					"  removed {\n    from = kafkastorage_topic_tiered_storage.NAME\n"+
 					"    lifecycle {\n      destroy = false\n    }\n  }", topic, key)}
 		}

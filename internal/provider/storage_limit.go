@@ -12,7 +12,9 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
-) // storageLimiter checks the planned changes of one process against storage_quota. It reads the disks at the first
+)
+
+// storageLimiter checks the planned changes of one process against storage_quota. It reads the disks at the first
 
 // change that needs them, so a plan without growth makes no additional request.
 type storageLimiter struct {

@@ -36,7 +36,7 @@ func TestRealStorageLimit_MatchesBrokerPolicy(t *testing.T) {
 	w.Apply(tftest.Failure)
 	for _, name := range []string{"a", "b", "c"} {
 		if c.has(name) {
-			t.Errorf("the refused plan has created %q", name)
+			t.Errorf("the rejected plan has created %q", name)
 		}
 	}
 

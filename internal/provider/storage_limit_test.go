@@ -32,7 +32,7 @@ func TestStorageLimit_RejectsSumOverLimit(t *testing.T) {
 	w.ExpectError(both, titleLimit, "5020581888 bytes", "5020581887 bytes are available")
 	w.Apply(tftest.Failure)
 	if fake.Has("a") || fake.Has("b") {
-		t.Error("a refused plan has created a topic")
+		t.Error("a rejected plan has created a topic")
 	}
 
 	w.Header = eventStreams(fake, 2*5578424320, "") // equality is allowed

@@ -10,8 +10,7 @@ const (
 	tieredT   = "kafkastorage_topic_tiered_storage.t"
 )
 
-// Titles of messages, as far as tests look for them. What the messages say beyond their
-// titles is held by a golden file.
+// The diagnostic titles that tests look for. Golden files cover the details.
 const (
 	titleLimit             = "Storage limit exceeded"
 	titleUnbounded         = "Topic has no size limit"
@@ -55,7 +54,7 @@ const (
 	titleConsent            = "Disabling tiered storage deletes remote data"
 	titleNotAllowed         = "Data loss is not allowed"
 	titleDeletes            = "Records will be deleted"
-	titleTwoOwners          = "Tiered settings have two owners"
+	titleTwoOwners          = "Tiered storage setting is managed by two resources"
 	titleTieringUnsupported = "Platform does not support tiered storage settings"
 	titleCannotDisable      = "Kafka version does not support disabling tiered storage"
 	titleTooNew             = "Tiered storage setting requires a newer Kafka version"

@@ -53,8 +53,7 @@ func (p Platform) SupportsTieredStorage() bool {
 }
 
 // HasMeasurableDisks reports whether disk usage is a meaningful limit. Event Streams limits reservations instead, and
-// Express
-// brokers have no fixed disk size.
+// Express brokers have no fixed disk size.
 func (p Platform) HasMeasurableDisks() bool {
 	return p != EventStreams && p != MSKExpress
 }

@@ -21,8 +21,7 @@ type sizeLimit struct {
 }
 
 // sizeLimitOf returns the topic's size limit. That is local.retention.bytes for a tiered topic, unless it is -2 or
-// copying
-// is disabled (UnifiedLog.java, Apache Kafka 4.4). retention.bytes only applies if the policy includes delete
+// copying is disabled (UnifiedLog.java, Apache Kafka 4.4). retention.bytes only applies if the policy includes delete
 // (KIP-1161).
 func sizeLimitOf(
 	platform Platform, policy topicconfig.Policy, settings topicconfig.Settings, retention int64,
@@ -58,8 +57,7 @@ func sizeLimitOf(
 }
 
 // maxLocalRetention returns the largest valid local retention. Kafka allows it to equal the total, but Amazon MSK does
-// not (MSK
-// Developer Guide, topic-level configuration of tiered storage).
+// not (MSK Developer Guide, topic-level configuration of tiered storage).
 func (p Platform) maxLocalRetention(total int64) int64 {
 	if p == MSK {
 		return total - 1
@@ -68,8 +66,7 @@ func (p Platform) maxLocalRetention(total int64) int64 {
 }
 
 // remoteSize returns the maximum size in the remote tier, which stores one copy. Size-based retention counts data in
-// both
-// tiers once, and stops less than one segment above retention.bytes (RemoteLogManager.java, Apache Kafka 4.4).
+// both tiers once, and stops less than one segment above retention.bytes (RemoteLogManager.java, Apache Kafka 4.4).
 func remoteSize(policy topicconfig.Policy, partitions, retention, segment int64) Amount {
 	sum := new(big.Int).Add(big.NewInt(retention), big.NewInt(segment))
 	sum.Mul(sum, big.NewInt(partitions))

@@ -74,8 +74,7 @@ func (e engine) headline(l lifecycle) string {
 }
 
 // suggestSegmentMs suggests a lower segment.ms if a segment stays active for at least the retention time. It suggests
-// nothing below
-// one hour, which some services reject.
+// nothing below one hour, which some services reject.
 func (e engine) suggestSegmentMs(l lifecycle, ms int64) string {
 	if e.ApsaraMQ != nil || ms < hourMs || l.newest-l.at[Opened] < ms {
 		return ""

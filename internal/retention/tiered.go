@@ -4,9 +4,8 @@
 package retention
 
 // scheduleTiered schedules the copy and both deletions of a tiered segment. A segment is copied after it rolls,
-// regardless of
-// local retention, and is never deleted locally before that. Enabling tiered storage on an existing topic copies all
-// rolled segments at once.
+// regardless of local retention, and is never deleted locally before that. Enabling tiered storage on an existing topic
+// copies all rolled segments at once.
 func (e engine) scheduleTiered(l *lifecycle) {
 	if l.at[Rolled] == Never && !e.rollIdle(l) {
 		return

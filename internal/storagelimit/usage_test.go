@@ -14,7 +14,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Numbers by hand: a replica has 604,800,000 bytes, which are 1,000 per second if all are from the last week. Three
+// A replica has 604,800,000 bytes, which are 1,000 per second if all are from the last week. Three
 // replicas that keep 23 hours, in segments of two hours, settle at 259,200 times the rate: that of a day each.
 func TestUsage(t *testing.T) {
 	t.Parallel()

@@ -55,7 +55,7 @@ func (o Result) Omits(t *testing.T, texts ...string) {
 	}
 }
 
-// Count returns the number of occurrences of a text in the output.
+// Count returns the number of occurrences of a string in the output.
 func (o Result) Count(text string) int {
 	return strings.Count(o.Flat(), text)
 }

@@ -185,8 +185,7 @@ func (c *check) isCopying() bool {
 func (c *check) describe(key string) string { return c.After.Explain(key, c.Overridden[key]) }
 
 // suggest returns a sentence that suggests a value, or "" if the cluster would reject that value. bound is "", "at
-// least
-// " or "at most ".
+// least " or "at most ".
 func (c *check) suggest(key, bound string, n int64) string {
 	if !c.accepts(key, n) {
 		return ""

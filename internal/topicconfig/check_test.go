@@ -21,8 +21,7 @@ import (
 )
 
 // parseChange builds a change from a string such as "tiered local.retention.ms=5 -> retention.ms=6 consent". The
-// optional
-// part before the arrow has the current overrides, and the rest the planned ones. Words without a period are
+// optional part before the arrow has the current overrides, and the rest the planned ones. Words without a period are
 // shorthands.
 func parseChange(text string) topicconfig.TieredChange {
 	c := topicconfig.TieredChange{Topic: "orders", Overridden: map[string]bool{}, After: topicconfig.KafkaDefaults()}
@@ -350,7 +349,7 @@ func TestCheck_LocalRetentionMatchesKafka(t *testing.T) {
 		problems := cluster(rapid.SampledFrom([]string{"", "3.9", "4.1", "4.4"}).Draw(t,
 			"on")).Check(parseChange(d.String()))
 		if rejected := len(problems) > 0 && problems[0].Severity == problem.Error; rejected == d.kafkaAccepts() {
-			t.Fatalf("%s: refused %v", d, rejected)
+			t.Fatalf("%s: rejected %v", d, rejected)
 		}
 	})
 }

@@ -8,8 +8,7 @@ package topicconfig
 var mskMinimums = map[string]int64{SegmentBytes: 48 << 20, SegmentMs: 10 * minuteMs, RetentionMs: 3 * dayMs}
 
 // checkMSKRestrictions checks Amazon MSK's additional rules for tiered topics. They are only warnings, because the
-// documentation
-// is ambiguous in places and the service enforces them itself.
+// documentation is ambiguous in places and the service enforces them itself.
 func checkMSKRestrictions(c *check) {
 	if !c.MSK {
 		return
@@ -52,8 +51,7 @@ func checkMSKRestrictions(c *check) {
 }
 
 // checkMSKLocalRetention warns that Amazon MSK before Kafka 3.9 keeps enforcing local retention after tiered storage is
-// disabled.
-// Later versions use the total retention (MSK Developer Guide, disabling tiered storage on a topic).
+// disabled. Later versions use the total retention (MSK Developer Guide, disabling tiered storage on a topic).
 func checkMSKLocalRetention(c *check) {
 	for _, d := range dimensions {
 		local, total, ok := c.numbers(d.local, d.total)

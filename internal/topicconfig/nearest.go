@@ -33,8 +33,7 @@ func fold(key string) string {
 }
 
 // editDistance is the optimal string alignment distance: the number of insertions, deletions, substitutions and
-// adjacent
-// transpositions that turn a into b.
+// adjacent transpositions that turn a into b.
 func editDistance(a, b string) int {
 	var before, above []int
 	row := make([]int, len(b)+1)

@@ -14,8 +14,7 @@ const (
 )
 
 // checkSegmentSize checks the minimum of Kafka 4.1, whose brokers do not even start if an existing topic is below it.
-// The
-// 4.0 upgrade notes announce that minimum, but 4.0 still accepts 14 bytes. Hosted services have their own limits.
+// The 4.0 upgrade notes announce that minimum, but 4.0 still accepts 14 bytes. Hosted services have their own limits.
 func checkSegmentSize(c *check) {
 	segment, ok := c.number(SegmentBytes)
 	if !ok || segment >= MinSegmentBytes || c.Service != nil || c.MSK && c.isTiered() {
@@ -36,8 +35,7 @@ func checkSegmentSize(c *check) {
 }
 
 // checkIndexSize is stricter than Kafka, which accepts 4 bytes. An index below 12 bytes has no room for a time index
-// entry,
-// so every append would roll a segment (TimeIndex.java, Apache Kafka 4.4).
+// entry, so every append would roll a segment (TimeIndex.java, Apache Kafka 4.4).
 func checkIndexSize(c *check) {
 	if index, ok := c.number(SegmentIndexBytes); ok && index < timeEntryBytes {
 		c.errorf("segment.index.bytes is too small", keys{SegmentIndexBytes},

@@ -67,7 +67,7 @@ func TestValidate_Boundaries(t *testing.T) {
 		{"follower.replication.throttled.replicas", "", "none", "partition:broker"},
 	} {
 		if errs := (topicconfig.Settings{c.key: c.allowed, "vendor.key": "x"}).Validate(); len(errs) != 0 {
-			t.Errorf("%s = %q is refused: %v", c.key, c.allowed, errs)
+			t.Errorf("%s = %q is rejected: %v", c.key, c.allowed, errs)
 		}
 		errs := topicconfig.Settings{c.key: c.rejected}.Validate()
 		named := c.key + " = " + strconv.Quote(c.rejected)
@@ -221,7 +221,7 @@ func TestRules_KeysAndRanges(t *testing.T) {
 		{express, "message.timestamp.type", "LogAppendTime", "append"},
 	} {
 		if err := c.rules.Check(c.key, c.allowed); err != nil {
-			t.Errorf("%s = %s is refused: %v", c.key, c.allowed, err)
+			t.Errorf("%s = %s is rejected: %v", c.key, c.allowed, err)
 		}
 		if c.rules.Check(c.key, c.rejected) == nil {
 			t.Errorf("%s = %s is accepted", c.key, c.rejected)

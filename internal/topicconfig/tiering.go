@@ -31,8 +31,7 @@ var (
 )
 
 // checkClusterSupport checks that the cluster supports tiered storage. In KRaft, the controllers' configuration
-// decides, which can
-// differ from what DescribeConfigs reports for a broker.
+// decides, which can differ from what DescribeConfigs reports for a broker.
 func checkClusterSupport(c *check) {
 	switch {
 	case c.predatesTiering():
@@ -62,8 +61,7 @@ func (t Tiering) predatesTiering() bool {
 }
 
 // checkCleanupPolicy rejects compaction on a tiered topic, even in combination with delete. Kafka 4.1 also rejects an
-// empty
-// policy. According to KIP-1161, an empty policy keeps remote data forever from 4.2 on, but 4.4 still deletes it
+// empty policy. According to KIP-1161, an empty policy keeps remote data forever from 4.2 on, but 4.4 still deletes it
 // (RLMExpirationTask).
 func checkCleanupPolicy(c *check) {
 	policy, ok := c.policy()
@@ -88,8 +86,7 @@ func checkCleanupPolicy(c *check) {
 }
 
 // checkSettingVersions rejects settings that the cluster's version does not support. If the change disables tiered
-// storage,
-// [checkDisabling] gives a better error for remote.log.delete.on.disable.
+// storage, [checkDisabling] gives a better error for remote.log.delete.on.disable.
 func checkSettingVersions(c *check) {
 	for _, key := range []string{RemoteLogCopyDisable, RemoteLogDeleteOnDisable, RemoteCopyLagMs, RemoteCopyLagBytes} {
 		since := KeySince(key)
@@ -240,8 +237,7 @@ func checkDisabling(c *check) {
 }
 
 // describeRemoteOnlyData describes the data that is only in the remote tier, based on the current settings. If copying
-// is already
-// disabled, they give no boundary.
+// is already disabled, they give no boundary.
 func describeRemoteOnlyData(c *check) string {
 	var lost []string
 	was := check{Tiering: c.Tiering, TieredChange: TieredChange{After: c.Before}}

@@ -77,7 +77,7 @@ final class Lookup {
             } catch (ExecutionException e) {
                 if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
                     throw e;
-                } // Deleted between the two questions: it counts no more.
+                } // The topic was deleted between the two requests.
             }
         }
         return topics;
