@@ -36,7 +36,10 @@ func TestValidation_NameCollisions(t *testing.T) {
 	w.Write(underscore)
 	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleCollides, "existing topic: shop.orders")
 	remove()
-	w.Apply(tftest.Success)
+
+	// Delete first, as the warning advises. A single apply would race the deletion with the creation.
+	w.Converge("")
+	w.Converge(underscore)
 }
 
 // Validate-only requests consume the mutation quota that the apply needs.
