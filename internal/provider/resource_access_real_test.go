@@ -86,6 +86,7 @@ func TestRealAccess_DataSourceAgreesWithTheAuthorizer(t *testing.T) {
 
 func TestRealAccess_Lifecycle(t *testing.T) {
 	c := freshSecure(t)
+	c.SetGrants(t, kafkatest.UserWriter) // earlier tests leave ACLs on the shared cluster
 	w := tftest.WithProvider(t, c.as(kafkatest.UserRoot, ""))
 	w.Converge(accessOf("t", "User:writer", `
   topics = {
