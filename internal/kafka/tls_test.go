@@ -73,7 +73,7 @@ func TestTLS_ReadsAllKeyFormats(t *testing.T) {
 	scrypt := &pkcs8.Opts{Cipher: pkcs8.AES256CBC, KDFOpts: pkcs8.ScryptOpts{
 		SaltSize: 16, CostParameter: 1 << 10, BlockSize: 8, ParallelizationParameter: 1,
 	}}
-	//nolint:staticcheck // in use all the same
+	//nolint:staticcheck // but still in use
 	legacy := must[*pem.Block](t)(x509.EncryptPEMBlock(rand.Reader, "RSA PRIVATE KEY",
 		x509.MarshalPKCS1PrivateKey(rsaKey), []byte(passphrase), x509.PEMCipherAES256))
 	for name, one := range map[string]struct {

@@ -8,21 +8,21 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// FakeDisks are the disks of the brokers, all alike.
+// FakeDisks describes the disk that every broker has.
 type FakeDisks struct {
 	TotalBytes, UsedBytes int64
 	// Topics are the sizes of one replica of a topic, by name; they are put into its first partition.
 	Topics map[string]int64
 }
 
-// SetDisks makes the brokers tell these disks from now on. Brokers before Kafka 3.3 keep their size to themselves.
+// SetDisks sets the disks that the brokers report. Before Kafka 3.3, they omit the total size.
 func (f *Fake) SetDisks(disks FakeDisks) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.disks = &disks
 }
 
-// HideDisks makes one broker keep its disks to itself.
+// HideDisks stops one broker from reporting its disks.
 func (f *Fake) HideDisks(broker int32) {
 	f.Cluster.Fault(kfake.Fault{
 		Keys: []kmsg.Key{kmsg.DescribeLogDirs}, Nodes: []int32{broker}, TopLevel: true, Count: -1,

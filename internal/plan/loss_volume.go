@@ -80,8 +80,8 @@ func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) 
 		if int(id) < len(offsets) {
 			at = &offsets[id]
 		}
-		current, loses := l.measurePartition(size, record, at)
-		total, lost = total.plus(current), lost.plus(loses)
+		partitionTotal, partitionLost := l.measurePartition(size, record, at)
+		total, lost = total.plus(partitionTotal), lost.plus(partitionLost)
 	}
 
 	return total, lost
@@ -90,33 +90,33 @@ func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) 
 // measurePartition measures one partition, assuming records of equal size. size is its size on a broker. record is the
 // topic's average record size, which is used if all data is in the remote tier. Unknown arguments are nil.
 func (l Loss) measurePartition(size, record *big.Rat, at *measurement.Offsets) (total, lost volume) {
-	aged := l.byTime() && !l.gaps
-	limit, sized := l.bytes.Bounded()
+	byTime := l.byTime() && !l.gaps
+	limit, bySize := l.bytes.Bounded()
 	total, lost = volume{size, -1}, volume{nil, -1}
 	switch {
 	case at != nil:
-		all, local, gone := at.End-at.Start, at.End-at.LocalStart, int64(0)
-		if aged {
-			gone = max(gone, at.Recent-at.Start)
+		all, local, deleted := at.End-at.Start, at.End-at.LocalStart, int64(0)
+		if byTime {
+			deleted = max(deleted, at.Recent-at.Start)
 		}
 		if l.disablesTiering {
-			gone = max(gone, at.LocalStart-at.Start)
+			deleted = max(deleted, at.LocalStart-at.Start)
 		}
 		if size != nil && local == 0 {
 			size, local = record, 1
 		}
 		total = volume{scale(size, big.NewRat(all, max(local, 1))), all}
-		lost.bytes = scale(total.bytes, big.NewRat(gone, max(all, 1)))
-		if !sized || gone == all {
-			lost.records = gone
+		lost.bytes = scale(total.bytes, big.NewRat(deleted, max(all, 1)))
+		if !bySize || deleted == all {
+			lost.records = deleted
 		}
 	case l.live.Settings.IsTiered():
 		total.bytes = nil // there may be more in the remote tier
-	case !aged && size != nil:
+	case !byTime && size != nil:
 		lost.bytes = new(big.Rat)
 	}
 
-	if sized && lost.bytes != nil {
+	if bySize && lost.bytes != nil {
 		if over := new(big.Rat).Sub(total.bytes, big.NewRat(limit, 1)); over.Cmp(lost.bytes) > 0 {
 			lost.bytes = over
 		}

@@ -101,10 +101,10 @@ func TestReservedStorage_EnforcementDependsOnReferences(t *testing.T) {
 	w := tftest.WithProvider(t, eventStreams(fake, 10737418240, `enforcement = "off"`)+wiringTopics)
 
 	const deferred = "(depends on a resource or a module with changes pending)"
-	const taught = "planned_topics = local.topics\n  enforce = true"
+	const recommended = "planned_topics = local.topics\n  enforce = true"
 	const referring = "planned_topics = { for name, topic in kafkastorage_topic.t : name => " +
 		"{ partitions = topic.partitions, config = topic.config } }\n  enforce = true"
-	check := "check \"limit\" {\n" + dataBlock(taught) + "  assert {\n    condition = " +
+	check := "check \"limit\" {\n" + dataBlock(recommended) + "  assert {\n    condition = " +
 		"!data.kafkastorage_reserved_storage.all.limit_exceeded\n    error_message = \"none\"\n  }\n}\n"
 	for _, c := range []struct {
 		wiring, configuration string
@@ -112,9 +112,9 @@ func TestReservedStorage_EnforcementDependsOnReferences(t *testing.T) {
 		wantText              string
 	}{
 		{"the resources themselves", dataBlock(referring), tftest.Changes, deferred},
-		{"depends_on", dataBlock(taught + "\n  depends_on = [kafkastorage_topic.t]"), tftest.Changes, deferred},
+		{"depends_on", dataBlock(recommended + "\n  depends_on = [kafkastorage_topic.t]"), tftest.Changes, deferred},
 		{"inside a check", check, tftest.Changes, "Warning: " + titleLimit},
-		{"shared local value", dataBlock(taught), tftest.Failure, "Error: " + titleLimit},
+		{"shared local value", dataBlock(recommended), tftest.Failure, "Error: " + titleLimit},
 	} {
 		w.Write(c.configuration)
 		if got := w.Run("plan", "-no-color", "-input=false", "-detailed-exitcode"); got.Code != c.code ||
@@ -125,7 +125,7 @@ func TestReservedStorage_EnforcementDependsOnReferences(t *testing.T) {
 
 	// The environment overrides enforce, and a plan without growth passes.
 	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "warn"
-	w.ConvergeWithWarnings(dataBlock(taught))
+	w.ConvergeWithWarnings(dataBlock(recommended))
 	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
 	w.Plan(tftest.NoChanges)
 }

@@ -26,7 +26,7 @@ const (
 		"Default: `5m`."
 )
 
-// Of the quota, on data sources.
+// Descriptions of the configured storage limit.
 const (
 	capacityDescription = "The configured storage capacity in bytes. Null if none is set."
 	limitDescription    = "The configured storage limit: `limit_percent` of `capacity_bytes`, rounded down. Null if " +

@@ -70,8 +70,8 @@ func (r *reporter) rejection(err error, verb, topic string, sent topicconfig.Cha
 		found.At, found.Title = attributeOf(response, sent), "Topic violates a cluster policy"
 		found.Detail = fmt.Sprintf("Topic %q violates a broker policy: %s", topic, quote(response))
 	default:
-		found.At, found.Detail = attributeOf(response, sent),
-			fmt.Sprintf("The request for topic %q failed: %s", topic, quote(response))
+		found.At = attributeOf(response, sent)
+		found.Detail = fmt.Sprintf("The request for topic %q failed: %s", topic, quote(response))
 		if response.Code == "INVALID_REPLICA_ASSIGNMENT" { // KIP-1066, from Kafka 4.3 on
 			found.Detail += "\nA broker may be cordoned. Apply again when it accepts new replicas."
 		}

@@ -58,8 +58,8 @@ func (m *tieredStorageModel) topic() string {
 // disableTieredStorage returns the change that Delete sends: it disables tiered storage and removes the related
 // overrides.
 func (c *cluster) disableTieredStorage(live plan.State, mayDeleteRemote bool) plan.TieredStorageChange {
-	prior, configured := managedTieredSettings(live.Overrides, live.Settings),
-		topicconfig.Settings{topicconfig.RemoteStorageEnable: "false"}
+	prior := managedTieredSettings(live.Overrides, live.Settings)
+	configured := topicconfig.Settings{topicconfig.RemoteStorageEnable: "false"}
 	return c.DiffTieredStorage(live, prior, configured, nil, mayDeleteRemote)
 }
 

@@ -79,8 +79,8 @@ func NewLedger(c *plan.Cluster, settings Settings, measurements *Measurements) *
 // Add books a change, in addition to earlier changes of the same topic.
 func (l *Ledger) Add(change Change) {
 	for i, state := range change.States {
-		change.States[i].Settings, change.States[i].Overrides = l.pool.Share(state.Settings),
-			l.pool.Share(state.Overrides)
+		change.States[i].Settings = l.pool.Share(state.Settings)
+		change.States[i].Overrides = l.pool.Share(state.Overrides)
 	}
 
 	t := &topic{name: change.Topic}

@@ -172,8 +172,8 @@ func TestCheckAs_UsesDeclaredType(t *testing.T) {
 		if err := topicconfig.CheckAs(c.as, "vendor.key", c.invalid); err == nil || err.Key != "vendor.key" {
 			t.Errorf("%q is accepted", c.invalid)
 		}
-		same, other := topicconfig.EqualAs(c.as, "k", c.valid, c.same),
-			topicconfig.EqualAs(c.as, "k", c.valid, c.invalid)
+		same := topicconfig.EqualAs(c.as, "k", c.valid, c.same)
+		other := topicconfig.EqualAs(c.as, "k", c.valid, c.invalid)
 		if !same || other {
 			t.Errorf("%q must equal %q and not %q", c.valid, c.same, c.invalid)
 		}

@@ -116,11 +116,11 @@ func checkLocalRetention(c *check) {
 			continue
 		}
 
-		severity, title, relation := problem.Error, "Local retention exceeds the total retention",
-			"is "+d.comparative+" than"
+		severity, title := problem.Error, "Local retention exceeds the total retention"
+		relation := "is " + d.comparative + " than"
 		if local == total { // Kafka itself allows this
-			severity, title, relation = problem.Warning, "Local retention must be less than the total retention",
-				"on Amazon MSK must be less than"
+			severity, title = problem.Warning, "Local retention must be less than the total retention"
+			relation = "on Amazon MSK must be less than"
 		}
 
 		orderHint := ""
