@@ -155,8 +155,8 @@ func (d *reservedStorageDataSource) Schema(
 				"Null without a storage limit."),
 			"limit_exceeded": schema.BoolAttribute{
 				Computed: true,
-				MarkdownDescription: "Whether `peak_bytes` is over `limit_bytes`, or the topics do not fit once " +
-					"`unreserved_bytes` and the individual disks are counted.",
+				MarkdownDescription: "Whether `peak_bytes` is over `limit_bytes`, or planned growth does not fit " +
+					"once `unreserved_bytes` and the individual disks are counted.",
 			},
 			"unbounded_topics": names("Names of existing and planned topics that have no size limit."),
 			"unreadable_topics": names("Names of topics whose settings cannot be read. Their reservations are " +

@@ -127,6 +127,9 @@ func (p *randomPlan) reserved() (rejected bool) {
 		switch {
 		case after.bytes < 0 && (!isLive || before.bytes >= 0 || after.partitions > before.partitions):
 			return true
+		case isLive && before.bytes < 0 && after.partitions > before.partitions:
+			growth := max(0, reserves(after)-p.stored[name]*existingReplicas)
+			peak, grows = peak+growth, grows || growth > 0
 		case isLive && before.bytes < 0:
 		case !isLive:
 			peak, grows = peak+reserves(after), true

@@ -176,21 +176,32 @@ func (a *accountant) bookPlanned(b *booking, state plan.State) int64 {
 
 // bookReservation applies the reserved-size rule to a planned state, and returns the reservation that counts.
 func (a *accountant) bookReservation(b *booking, state plan.State) reservation.Amount {
-	live := b.topic.state
+	after := boundsOf(state)
 	planned, isBounded := reserve(a.cluster, state).Bounded()
 	_, wasBounded := b.topic.reserved.Bounded()
 
 	switch {
 	case !isBounded:
-		b.unbounded = b.unbounded || wasBounded ||
-			state.Partitions > live.Partitions || state.ReplicationFactor > live.ReplicationFactor
-	case !wasBounded:
+		b.unbounded = b.unbounded || wasBounded || after.hasMoreReplicasThan(b.topic.bounds)
+	case !a.countsReservation(b.topic, after):
 		b.firstReservation = max(b.firstReservation, planned)
 	default:
 		b.reserved = max(b.reserved, planned)
 		return reservation.Bytes(planned)
 	}
 	return reservation.Unbounded
+}
+
+// countsReservation is false for a topic's first size limit, unless it comes with new replicas on real disks.
+func (a *accountant) countsReservation(t *topic, after bounds) bool {
+	_, wasBounded := t.reserved.Bounded()
+	return wasBounded || a.projects() && after.hasMoreReplicasThan(t.bounds)
+}
+
+// exceedsEveryDisk reports whether the size limit of one partition is larger than any disk.
+func (a *accountant) exceedsEveryDisk(state plan.State) bool {
+	size := boundsOf(state).onePartition().maxSize()
+	return a.projects() && size != nil && exceeds(size, rat(a.diskLayout.largestBin()))
 }
 
 func (b *booking) raise(size, growth int64, kind growthKind) {

@@ -98,6 +98,10 @@ func (b bounds) allowsMoreThan(before bounds) bool {
 	return b.retainsMoreThan(before) || b.replicas > before.replicas || exceeds(b.maxSize(), before.maxSize())
 }
 
+func (b bounds) hasMoreReplicasThan(before bounds) bool {
+	return b.partitions > before.partitions || b.replicas > before.replicas
+}
+
 // rollsLaterThan reports whether segments take longer to fill, which delays their deletion.
 func (b bounds) rollsLaterThan(before bounds) bool {
 	return b.partitions > before.partitions || exceeds(b.segmentMs, before.segmentMs) ||

@@ -79,15 +79,20 @@ func (c *Checker) checkStorage(b *booking) []problem.Problem {
 		return nil
 	case b.unbounded:
 		return c.reject(problem.Errorf(settingOf(b), titleUnbounded, "%s", describeUnbounded(l, b)), howToOverride)
+	case c.AfterFirstWrite && b.reserved > b.current && l.exceedsEveryDisk(b.state) && !l.disks.fits():
+		return c.reject(c.diskError(b), howToContinue) // no change in disk usage can make it fit
 	case !l.fitsTotal():
 		return c.rejectTotal(b)
 	case c.reported[diskExceeded] != "" || l.disks.fits():
 		return nil
 	}
+	return c.rejectMeasured(c.diskError(b), howToContinue)
+}
 
-	grower, text := describeDisk(l, b, knownGrowth)
+func (c *Checker) diskError(b *booking) problem.Problem {
+	grower, text := describeDisk(c.ledger, b, knownGrowth)
 	c.reported[diskExceeded] = grower.topic.name
-	return c.rejectMeasured(problem.Errorf(settingOf(b), titleStorage, "%s", text), howToContinue)
+	return problem.Errorf(settingOf(b), titleStorage, "%s", text)
 }
 
 func (c *Checker) rejectTotal(b *booking) []problem.Problem {

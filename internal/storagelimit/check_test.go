@@ -46,8 +46,7 @@ func scenarios() []scenario {
 	add("unbounded topics count", filled, reserved, rejected, "only 99.0 MiB", change("new", sized(3, 3, 70), 0))
 	add("equality passes", filled, reserved, passes, "", change("new", sized(3, 3, 7), 0))
 	add("a first size limit passes", filled, reserved, passes, "", change("old", sized(3, 1, 100), 0))
-	add("a large first size limit warns", filled, reserved, "warning: New size limit exceeds the available storage", "",
-		change("old", sized(3, 1, 900), 0))
+	add("a large first size limit warns", filled, reserved, tooLarge, "", change("old", sized(3, 1, 900), 0))
 	add("longer at an unknown rate", filled, reserved, unknown, "span a day", change("old", timed(9), 0))
 	add("new without a size limit", filled, reserved, unbounded, `"30408704"`, change("new", timed(1), 0))
 	add("unbounded gains partitions", filled, reserved, unbounded, "then deletes",
@@ -131,6 +130,29 @@ func scenarios() []scenario {
 	add("a full log directory", newFixture(1, 100*mib, 100*mib).with("a", sized(1, 1, 88), 89*mib, hour), measured,
 		rejected, `"/data/0" of broker 0`, change("a", sized(1, 1, 140), 0))
 
+	idle := small().with("a", topic(3, 1, unlimited, unlimited), 200*mib, 0).edit(func(f *fixture) {
+		f.Offsets["a"] = slices.Repeat([]measurement.Offsets{{Recent: 100, End: 100}}, 3)
+	})
+	add("a shorter retention hides no new replicas", idle, measured, rejected, "needs 1.1 GiB, but",
+		change("a", topic(3, 3, 3650*day, unlimited), 0))
+
+	skewed := newFixture(6, 300*mib).with("a", onePartition, 200*mib, hour).edit(func(f *fixture) {
+		for i := 1; i < len(f.Disks.Dirs); i++ {
+			f.Disks.Dirs[i].UsedBytes = 150 * mib
+		}
+	})
+	add("new replicas copy the whole partition", skewed, measured, rejected, "200.0 MiB for each new replica",
+		change("a", topic(6, 2, 7*day, unlimited), 0))
+
+	wide := small().with("a", sized(6, 3, 30), 0, 0)
+	add("replaced with fewer partitions", wide, reserved, passes, "", change("a", sized(1, 3, 200), 0))
+	add("replaced with one that is too large", wide, reserved, rejected, "", change("a", sized(1, 1, 500), 0))
+
+	bare := small().with("a", onePartition, 0, 0)
+	add("a first size limit hides no new partitions", bare, reserved, rejected, "", change("a", sized(30, 1, 99), 0))
+	add("a first size limit hides no new replicas", bare, reserved, rejected, "", change("a", sized(1, 2, 350), 0))
+	add("a first size limit larger than a disk", bare, reserved, tooLarge, "any disk", change("a", sized(1, 1, 500), 0))
+
 	var many []storagelimit.Change
 	for i := range 100 {
 		many = append(many, change(fmt.Sprint(i), sized(1, 1, 1), 0))
@@ -182,11 +204,9 @@ func TestCheck_VerdictInEitherOrder(t *testing.T) {
 			if got, detail := verdict(problems); got != s.want || !strings.Contains(detail, s.wantText) {
 				t.Errorf("%s: %q, want %q with %q:\n%s", s.name, got, s.want, s.wantText, detail)
 			}
-			if review := storagelimit.NewReview(
-				ledger,
-				nil,
-			); s.want == rejected &&
-				(!review.Exceeded || review.Headroom > 0) {
+
+			review := storagelimit.NewReview(ledger, nil)
+			if s.want == rejected && (!review.Exceeded || review.Headroom > 0) {
 				t.Errorf("%s: the review disagrees: %s", s.name, review.Summary())
 			}
 			slices.Reverse(s.changes)
@@ -237,7 +257,8 @@ func TestCheck_SuggestionsPassAndLoseNothing(t *testing.T) {
 			tried++
 			_, problems := s.cluster.plan(s.settings, change(name, state, s.changes[0].DeclaredRate))
 			got, _ := verdict(problems)
-			if _, loses := s.cluster.Loss(name, state); loses || strings.HasPrefix(got, "error") {
+			_, planLoses := s.cluster.Loss(name, s.changes[0].States[0])
+			if _, loses := s.cluster.Loss(name, state); loses && !planLoses || strings.HasPrefix(got, "error") {
 				t.Errorf("%s: %s: loses records: %t, %+v", s.name, option, loses, problems)
 			}
 		}
@@ -277,6 +298,7 @@ func TestCheck_OnlyReservationsStopAnApply(t *testing.T) {
 		{reserved, sized(3, 3, 70), warned},
 		{reserved, sized(1, 1, 90), warned},
 		{reserved, sized(3, 3, 82), rejected},
+		{reserved, sized(1, 1, 500), rejected},
 	} {
 		ledger := storagelimit.NewLedger(&f.Cluster, test.settings, &f.Measurements)
 		checker := storagelimit.NewChecker(ledger, storagelimit.Error)
@@ -302,11 +324,8 @@ func TestCheckTrend(t *testing.T) {
 		{5 * day, 3 * perDay, "within 3 days"},
 		{5 * day, 5 * perDay, "[]"},
 	} {
-		ledger, _ := newFixture(
-			1,
-			perDay+test.free,
-		).with("t", topic(1, 1, test.ms, unlimited), perDay, day).
-			plan(measured)
+		f := newFixture(1, perDay+test.free).with("t", topic(1, 1, test.ms, unlimited), perDay, day)
+		ledger, _ := f.plan(measured)
 		if got := fmt.Sprint(storagelimit.CheckTrend(ledger)); !strings.Contains(got, test.wantText) {
 			t.Errorf("%+v: %s", test, got)
 		}

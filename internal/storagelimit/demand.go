@@ -117,7 +117,7 @@ func (a *accountant) diskDemand(t *topic, change Change) demand {
 			}
 		}
 
-		d.addCopies(l, assigned, need.replicas, need.planned)
+		d.addCopies(l, assigned, need.replicas, max(need.planned, need.copied))
 	}
 
 	d.addNew(l, a.newPartitions(t, planned, change.DeclaredRate))
@@ -127,13 +127,15 @@ func (a *accountant) diskDemand(t *topic, change Change) demand {
 // partitionNeed is what each replica of an existing partition needs.
 type partitionNeed struct {
 	size     int64 // of an existing replica
-	planned  int64 // of a new replica
+	planned  int64 // of a replica under the planned settings
+	copied   int64 // of a new replica, until added partitions have taken over their share
 	shift    int64
 	replicas int64
 	kind     growthKind
 }
 
 func (a *accountant) partitionNeed(t *topic, id int64, planned []bounds, change Change) partitionNeed {
+	stored := t.stored.Partitions[int32(id)]
 	measured := a.partitionSize(t, id, t.bounds, 0)
 	need := partitionNeed{size: measured}
 	if change.KeepsSettings {
@@ -142,6 +144,14 @@ func (a *accountant) partitionNeed(t *topic, id int64, planned []bounds, change 
 
 	redistributes := false
 	for _, after := range planned {
+		if after.partitions < t.bounds.partitions {
+			redistributes = true // the topic is replaced, and all its partitions are new
+			continue
+		}
+		if after.partitions > t.bounds.partitions {
+			need.copied = max(need.copied, roundUp(smallest(rat(stored), after.onePartition().maxSize())))
+		}
+
 		kind := incidentalGrowth
 		if after.retainsMoreThan(t.bounds) {
 			kind = knownGrowth
@@ -154,7 +164,7 @@ func (a *accountant) partitionNeed(t *topic, id int64, planned []bounds, change 
 			// Which replicas are removed is decided during apply, so each counts with its chance of staying.
 			size = fraction(size, min(after.replicas, t.bounds.replicas), t.bounds.replicas)
 			need.size = max(need.size, size)
-			if size > max(a.partitionSize(t, id, t.bounds, declared), t.stored.Partitions[int32(id)]) {
+			if size > max(a.partitionSize(t, id, t.bounds, declared), stored) {
 				need.kind = max(need.kind, kind)
 			}
 		}
@@ -178,25 +188,35 @@ func (a *accountant) newPartitions(t *topic, planned []bounds, declared int64) u
 	added := unplacedReplicas{brokers: a.diskLayout.brokers}
 	existing := t.state.Partitions
 	for _, after := range planned {
-		if after.partitions <= existing {
+		if after.partitions == existing {
 			continue
 		}
 
+		kept := existing
+		if after.partitions < existing {
+			kept = 0 // only a replacement can have fewer partitions
+		}
+
 		eventual := a.partitionSize(t, existing, after, declared)
-		added.partitions = max(added.partitions, after.partitions-existing)
+		added.partitions = max(added.partitions, after.partitions-kept)
 		added.copies = max(added.copies, after.replicas)
 		added.eventual = max(added.eventual, eventual)
+		if kept == 0 && eventual > a.diskLayout.largestBin() {
+			added.size = added.eventual // the space that a replaced topic frees cannot help
+		}
 		if t.exists && !after.allowsMoreThan(t.bounds) {
 			continue
 		}
 
 		var passedOn int64
 		for id := range existing {
-			before := times(a.partitionSize(t, id, t.bounds, declared), t.bounds.replicas)
-			remains := times(a.partitionSize(t, id, after, declared), min(after.replicas, t.bounds.replicas))
-			passedOn = plus(passedOn, max(0, before-remains))
+			size := times(a.partitionSize(t, id, t.bounds, declared), t.bounds.replicas)
+			if id < kept {
+				size -= times(a.partitionSize(t, id, after, declared), min(after.replicas, t.bounds.replicas))
+			}
+			passedOn = plus(passedOn, max(0, size))
 		}
-		added.size = max(added.size, eventual-divideUp(passedOn, (after.partitions-existing)*after.replicas))
+		added.size = max(added.size, eventual-divideUp(passedOn, (after.partitions-kept)*after.replicas))
 	}
 	return added
 }
@@ -204,8 +224,7 @@ func (a *accountant) newPartitions(t *topic, planned []bounds, declared int64) u
 // partitionSize is what one replica of a partition needs on a disk. A reservation counts without its index files, which
 // are sparse.
 func (a *accountant) partitionSize(t *topic, id int64, after bounds, declared int64) int64 {
-	_, isReserved := t.reserved.Bounded()
-	if isReserved && after.retentionBytes != nil && !a.isMeasured() && a.cluster.Counts(t.name) {
+	if a.countsReservation(t, after) && after.retentionBytes != nil && !a.isMeasured() && a.cluster.Counts(t.name) {
 		return roundUp(after.onePartition().maxSize())
 	}
 	return t.projectedPartitionSize(id, after, declared)

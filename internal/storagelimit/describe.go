@@ -60,7 +60,7 @@ func describeTotal(l *Ledger, b *booking) string {
 // describeRate names the rate if it determines the topic's size.
 func describeRate(l *Ledger, b *booking) string {
 	rate, after := b.topic.bytesPerMs(b.change.DeclaredRate), boundsOf(b.state)
-	if rate == nil || !l.projects() || !after.deletes || b.reserved > 0 {
+	if rate == nil || rate.Sign() == 0 || !l.projects() || !after.deletes || b.reserved > 0 {
 		return ""
 	}
 	return fmt.Sprintf(" at %s/s", readable(roundUp(product(rate, rat(1000)))))

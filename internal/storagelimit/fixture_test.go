@@ -30,6 +30,7 @@ const (
 	unknown    = "warning: Topic growth is unknown"
 	lucky      = "warning: Plan fits only with favorable replica placement"
 	aboveLimit = "warning: Storage is above the limit"
+	tooLarge   = "warning: New size limit exceeds the available storage"
 	passes     = ""
 )
 

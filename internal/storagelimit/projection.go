@@ -106,10 +106,7 @@ func project(stored int64, bytesPerMs *big.Rat, before, after bounds) *big.Rat {
 	if bytesPerMs != nil && after.deletes {
 		inOneYear := new(big.Rat).Add(size, product(bytesPerMs, rat(yearMs)))
 		reached := smallest(inOneYear, after.steadySize(bytesPerMs))
-		if exceeds(before.retentionMs, after.retentionMs) {
-			return reached // the excess is deleted before replicas are added
-		}
-		return larger(reached, smallest(size, after.maxSize()))
+		return larger(reached, retained(stored, bytesPerMs, before, after))
 	}
 
 	// A topic that has filled its size limit is expected to fill a larger one too.
@@ -118,6 +115,16 @@ func project(stored int64, bytesPerMs *big.Rat, before, after bounds) *big.Rat {
 			return after.maxSize()
 		}
 		size = product(size, big.NewRat(after.partitions, before.partitions))
+	}
+	return smallest(size, after.maxSize())
+}
+
+// retained is how much of the stored data remains under new bounds. A shorter retention only removes what was written
+// at the known rate, because the age of the rest is unknown.
+func retained(stored int64, bytesPerMs *big.Rat, before, after bounds) *big.Rat {
+	size := rat(stored)
+	if bytesPerMs != nil && before.retentionMs != nil && exceeds(before.retentionMs, after.retentionMs) {
+		size.Sub(size, product(bytesPerMs, new(big.Rat).Sub(before.retentionMs, after.retentionMs)))
 	}
 	return smallest(size, after.maxSize())
 }

@@ -23,7 +23,7 @@ type Review struct {
 	Unreserved *big.Int
 	// Headroom is the known growth that still fits. It is 0 without a limit.
 	Headroom int64
-	// Exceeded is set if the total is over the limit, or the plan does not fit on the disks.
+	// Exceeded is set if Peak is over the limit, or the growth in the plan does not fit.
 	Exceeded bool
 
 	LivePartitions, PeakPartitions, PeakReplicasPerBroker int64
@@ -61,8 +61,7 @@ func NewReview(l *Ledger, released []string) Review {
 
 	r.Limit.Bytes = clamp(new(big.Int).Add(r.Live, l.limit.headroom(r.Live, new(big.Int))))
 	headroom := l.limit.headroom(r.total(), &l.growth)
-	r.Exceeded = r.Limit.isExceededBy(r.Peak) || !l.fitsTotal() || !l.disks.fits() ||
-		!l.isMeasured() && headroom.Sign() < 0
+	r.Exceeded = r.Limit.isExceededBy(r.Peak) || !l.fitsTotal() || !l.disks.fits()
 
 	r.Headroom = clamp(headroom)
 	if _, free := l.disks.freeSpace(); l.projects() {

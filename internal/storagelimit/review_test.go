@@ -70,6 +70,15 @@ func TestReview_HeadroomIsExactlyWhatPasses(t *testing.T) {
 	}
 }
 
+func TestReview_UnreservedBytesAloneDoNotExceedTheLimit(t *testing.T) {
+	t.Parallel()
+	ledger, _ := small().with("old", timed(7), 270*mib, hour).plan(reserved)
+
+	if r := storagelimit.NewReview(ledger, nil); r.Exceeded || r.Headroom != 0 {
+		t.Errorf("exceeded: %t, headroom: %d; want false and 0", r.Exceeded, r.Headroom)
+	}
+}
+
 func TestReview_ReportShowsTheTenLargest(t *testing.T) {
 	t.Parallel()
 	planned := map[string]int64{"endless": 0, "live": 101, "free": 50}

@@ -132,8 +132,7 @@ func (c *Checker) warnUnknownGrowth(b *booking) []problem.Problem {
 	after := boundsOf(b.state)
 	available := new(big.Rat).SetInt(remaining(plus(l.limit.Bytes, b.counted), l.peak()))
 	fitsTotal := !exceeds(product(after.maxSize(), rat(after.replicas)), available)
-	fitsDisk := !exceeds(after.onePartition().maxSize(), rat(l.diskLayout.largestBin()))
-	if fitsTotal && fitsDisk {
+	if fitsTotal && !l.exceedsEveryDisk(b.state) {
 		return nil
 	}
 
@@ -142,7 +141,7 @@ func (c *Checker) warnUnknownGrowth(b *booking) []problem.Problem {
 	case b.topic.exists:
 		reason = whyUnmeasured(b, after)
 	case !l.isEstimated(b.topic, after, b.change.DeclaredRate):
-	case after.retentionBytes != nil && !fitsDisk:
+	case l.exceedsEveryDisk(b.state):
 		reason = "Its size limit per partition is larger than any disk. Lower it, or set " +
 			topicconfig.Throughput + "."
 	case after.deletes && after.retentionMs == nil:
@@ -200,17 +199,19 @@ func warnReplaced(l *Ledger, b *booking) []problem.Problem {
 }
 
 func warnFirstReservation(l *Ledger, b *booking) []problem.Problem {
-	if b.deferred() == 0 || !l.limit.isExceededBy(new(big.Int).Add(&l.counted, &l.deferred)) {
+	var effect string
+	switch {
+	case b.deferred() == 0:
+		return nil
+	case l.limit.isExceededBy(new(big.Int).Add(&l.counted, &l.deferred)):
+		effect = "later growth will be rejected"
+	case l.exceedsEveryDisk(b.state):
+		effect = "a full partition does not fit on any disk"
+	default:
 		return nil
 	}
-	return []problem.Problem{
-		problem.Warnf(
-			settingOf(b),
-			"New size limit exceeds the available storage",
-			"Topic %q had no size limit and now reserves %s. This plan passes, but later growth will be rejected. "+
-				"Choose a smaller size, or add storage.",
-			b.topic.name,
-			readable(b.firstReservation),
-		),
-	}
+
+	return []problem.Problem{problem.Warnf(settingOf(b), "New size limit exceeds the available storage",
+		"Topic %q had no size limit and now reserves %s. This plan passes, but %s. "+
+			"Choose a smaller size, or add storage.", b.topic.name, readable(b.firstReservation), effect)}
 }
