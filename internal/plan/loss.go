@@ -130,3 +130,17 @@ func (c Change) UnknownLossSetting() string {
 	}
 	return ""
 }
+
+// MayLoseRecords compares two configurations of a topic without the cluster, whose defaults could be anything.
+func MayLoseRecords(before, after Topic) bool {
+	if (Change{After: after}).UnknownLossSetting() != "" {
+		return true
+	}
+
+	return slices.ContainsFunc(LossSettings(), func(key string) bool {
+		was, oldErr := before.Settings.Integer(key)
+		is, newErr := after.Settings.Integer(key)
+		isRelaxed := newErr == nil && (is < 0 || oldErr == nil && was >= 0 && is >= was)
+		return !isRelaxed && !topicconfig.Equal(key, before.Settings[key], after.Settings[key])
+	})
+}

@@ -136,8 +136,17 @@ func (l Loss) howToKeep() string {
 // WarnUnknownLoss warns at plan time about an unknown setting, because a warning during apply comes too late.
 func (c Change) WarnUnknownLoss() []problem.Problem {
 	key := c.UnknownLossSetting()
-	return []problem.Problem{problem.Warnf(key, fmt.Sprintf("Records may be deleted from topic %q", c.After.Name),
-		"%s is not known until apply. To see what Kafka deletes, first apply its dependencies with -target.", key)}
+	return warnPossibleLoss(c.After.Name, key, key)
+}
+
+// WarnUnverifiedLoss warns about a change that may delete records, if the provider cannot connect before apply.
+func WarnUnverifiedLoss(topic string) []problem.Problem {
+	return warnPossibleLoss(topic, "", "The provider configuration")
+}
+
+func warnPossibleLoss(topic, at, unknown string) []problem.Problem {
+	return []problem.Problem{problem.Warnf(at, fmt.Sprintf("Records may be deleted from topic %q", topic),
+		"%s is not known until apply. To see what Kafka deletes, first apply its dependencies with -target.", unknown)}
 }
 
 // RejectRemovals is for a protected topic on a cluster whose defaults cannot be read. Any setting that falls back to

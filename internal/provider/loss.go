@@ -20,6 +20,9 @@ type lossChecker struct {
 
 // checkDeletion warns about the records and consumers of a topic that is deleted.
 func (l *lossChecker) checkDeletion(ctx context.Context, c *cluster, name string) []problem.Problem {
+	if l.session.settings.Unknown {
+		return plan.WarnUnverifiedLoss(name)
+	}
 	if c == nil || !l.session.client.Exists(name) {
 		return nil
 	}

@@ -131,6 +131,23 @@ func TestDataLossProtection_ChecksUnknownValuesDuringApply(t *testing.T) {
 	w.Converge(unknownUntilApply("c", "86400000") + retaining("terraform_data.c.output", allowsOneDay))
 }
 
+func TestLoss_WarnsWhileTheProviderConfigurationIsUnknown(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.ApplyConfig(retaining("86400000", ""))
+	w.Header = unknownUntilApply("u", "false") + providerBlock(fake.Bootstrap(), "advice = terraform_data.u.output")
+
+	for _, configuration := range []string{retaining("3600000", ""), topic("t", 1, ""), ""} {
+		w.Write(configuration)
+		w.Plan(tftest.Changes).Contains(t, `Warning: Records may be deleted from topic "t"`)
+	}
+	for _, relaxed := range []string{"86400000", "86400001", "-1"} {
+		w.Write(retaining(relaxed, ""))
+		w.Plan(tftest.Changes).Omits(t, "Warning")
+	}
+}
+
 func TestLoss_ShowsEveryTopicAndReadsGroupsOnce(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())

@@ -69,6 +69,9 @@ func (p *tieredStoragePlanner) report(problems []problem.Problem) bool {
 // planDisable rejects disabling tiered storage without consent, or while the topic's own config enables it.
 func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
 	c, name := p.cluster, p.state.topic()
+	if p.session.settings.Unknown && p.state.DeleteRemoteData.ValueBool() {
+		p.report(plan.WarnUnverifiedLoss(name))
+	}
 	if c == nil || !c.Topics[name].Settings.IsTiered() {
 		return
 	}
@@ -145,7 +148,11 @@ func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Chang
 			"The tiered storage settings of topic %q are checked during apply. "+referToTopic, name)})
 		return
 	}
-	if !p.report(c.CheckTieredStorage(name, live, topic, tiers)) || len(tiers.Unknown) > 0 {
+	if !p.report(c.CheckTieredStorage(name, live, topic, tiers)) {
+		return
+	}
+	if len(tiers.Unknown) > 0 {
+		p.report(s.limiter.deferToApply(p.config.Topic))
 		return
 	}
 

@@ -120,7 +120,7 @@ func (p *topicPlanner) planRename(ctx context.Context) {
 
 func (p *topicPlanner) planCreateOrUpdate(ctx context.Context) {
 	if p.session.settings.Unknown {
-		p.report(p.session.limiter.deferToApply(p.config.Name))
+		p.planWithoutCluster()
 		return
 	}
 	if p.clusterErr != nil {
@@ -147,6 +147,14 @@ func (p *topicPlanner) planCreateOrUpdate(ctx context.Context) {
 	}
 }
 
+// planWithoutCluster says what cannot be checked, because the provider configuration is unknown until apply.
+func (p *topicPlanner) planWithoutCluster() {
+	p.report(p.session.limiter.deferToApply(p.config.Name))
+	if p.state != nil && plan.MayLoseRecords(p.state.topic(), p.config.topic()) {
+		p.report(plan.WarnUnverifiedLoss(p.state.name()))
+	}
+}
+
 // planNoOp plans a topic for which nothing is sent to Kafka.
 func (p *topicPlanner) planNoOp(ctx context.Context, change plan.Change, hasNewID bool) {
 	p.config.ReservedBytes, p.config.ReservationSummary = p.state.ReservedBytes, p.state.ReservationSummary
@@ -158,6 +166,7 @@ func (p *topicPlanner) planNoOp(ctx context.Context, change plan.Change, hasNewI
 	if change.After.BytesPerSecond != change.Before.BytesPerSecond {
 		p.report(p.cluster.Check(change)) // the rate decides how fast segments roll
 	}
+	p.warnUnknownRate()
 	p.report(p.session.limiter.checkDeclaredRate(ctx, p.cluster, change))
 }
 
@@ -208,10 +217,14 @@ func (p *topicPlanner) planStorage(ctx context.Context, change plan.Change) bool
 	}
 
 	p.config.setReservation(reserved)
+	p.warnUnknownRate()
+	return p.report(p.session.limiter.checkTopic(ctx, p.cluster, change))
+}
+
+func (p *topicPlanner) warnUnknownRate() {
 	if p.config.Throughput.IsUnknown() && p.session.limiter.usesDisks() {
 		p.report(p.session.limiter.deferToApply(p.config.Name))
 	}
-	return p.report(p.session.limiter.checkTopic(ctx, p.cluster, change))
 }
 
 // priorTopic returns the topic in the state, or the existing topic that is adopted. It is nil for a new topic.

@@ -265,6 +265,22 @@ provider "kafkastorage" {
 	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleDeferred)
 }
 
+func TestTopic_UnknownRateOrLocalRetention(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	w := tftest.WithProvider(t, plainKafka(fake))
+	w.ApplyConfig(topic("t", 1, ""))
+	w.Header = unknownUntilApply("u", "3600000") + providerBlock(fake.Bootstrap(), "storage_quota {}")
+
+	for _, configuration := range []string{
+		topic("t", 1, "throughput_bytes_per_second = terraform_data.u.output"),
+		topic("t", 1, "") + tiered(`"t"`, "local_retention_ms = terraform_data.u.output"),
+	} {
+		w.Write(configuration)
+		w.Plan(tftest.Changes).Contains(t, "Warning: "+titleDeferred)
+	}
+}
+
 // An unknown capacity defers only the storage check.
 func TestTopic_UnknownCapacity(t *testing.T) {
 	t.Parallel()

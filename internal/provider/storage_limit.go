@@ -15,7 +15,6 @@ import (
 )
 
 // storageLimiter checks the planned changes of one process against storage_quota. It reads the disks at the first
-
 // change that needs them, so a plan without growth makes no additional request.
 type storageLimiter struct {
 	session *session
@@ -143,7 +142,13 @@ func (l *storageLimiter) deferToApply(name types.String) []problem.Problem {
 	if !l.session.settings.Quota.Enforced() && !l.session.settings.LimitUnknown {
 		return nil
 	}
-	return []problem.Problem{problem.Warnf("name", "Storage limit is checked during apply",
+
+	warning := problem.Warnf("name", "Storage limit is checked during apply",
 		"%s depends on values that are not known yet. The apply checks its growth before changing it.",
-		topicSubject(name))}
+		topicSubject(name))
+	if l.usesDisks() {
+		warning.Detail += " Once the apply has changed something, measured sizes only cause warnings. " +
+			"For a full check, first apply the dependencies with -target."
+	}
+	return []problem.Problem{warning}
 }
