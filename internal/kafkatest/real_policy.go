@@ -80,11 +80,14 @@ func (r *Real) PolicyReserved(tb testing.TB) PolicyView {
 	return view
 }
 
-// Reset deletes all topics of a shared cluster and clears its capacity.
+// Reset deletes all topics and ACLs of a shared cluster and clears its capacity.
 func (r *Real) Reset(tb testing.TB) {
 	tb.Helper()
 	if !r.opts.ZooKeeper {
 		r.SetCapacity(tb, 0)
+	}
+	if r.opts.Security {
+		r.deleteACLs(tb)
 	}
 
 	client := newClient(tb, r.brokers)

@@ -279,16 +279,27 @@ func Without(grants []Grant, of Grant, operation string, instead ...string) []Gr
 	return left
 }
 
+// deleteACLs deletes the ACLs of the given principals, or of all principals if none is given.
+func (r *Real) deleteACLs(tb testing.TB, principals ...string) {
+	tb.Helper()
+	filter := kadm.NewACLs().Allow(principals...).AllowHosts().Deny(principals...).DenyHosts().
+		AnyResource().ResourcePatternType(kadm.ACLPatternAny).Operations(kadm.OpAny)
+
+	results, err := r.Admin(tb).DeleteACLs(tb.Context(), filter)
+	for _, result := range results {
+		err = errors.Join(err, result.Err)
+	}
+	if err != nil {
+		tb.Fatalf("kafkatest: deleting ACLs: %v", err)
+	}
+}
+
 // SetGrants replaces a user's ACLs.
 func (r *Real) SetGrants(tb testing.TB, user string, grants ...Grant) {
 	tb.Helper()
-	admin := r.Admin(tb)
-	old := kadm.NewACLs().Allow("User:" + user).AllowHosts().Deny("User:" + user).DenyHosts().
-		AnyResource().ResourcePatternType(kadm.ACLPatternAny).Operations(kadm.OpAny)
-	if _, err := admin.DeleteACLs(tb.Context(), old); err != nil {
-		tb.Fatalf("kafkatest: acls: %v", err)
-	}
+	r.deleteACLs(tb, "User:"+user)
 
+	admin := r.Admin(tb)
 	for _, grant := range grants {
 		acl := kadm.NewACLs().Allow("User:" + user).AllowHosts("*")
 		var operations []kadm.ACLOperation

@@ -188,7 +188,6 @@ func TestRealMove_ACLModuleSharedByTwoStates(t *testing.T) {
 
 	var states []*tftest.Workspace
 	for _, name := range []string{"first", "second"} {
-		defer c.SetGrants(t, name)
 		instances := map[string]map[string]string{}
 		for i := range casesOr(10) / 2 {
 			instances[fmt.Sprint("t", i)] = map[string]string{

@@ -86,7 +86,6 @@ func TestRealAccess_DataSourceAgreesWithTheAuthorizer(t *testing.T) {
 
 func TestRealAccess_Lifecycle(t *testing.T) {
 	c := freshSecure(t)
-	c.SetGrants(t, kafkatest.UserWriter) // earlier tests leave ACLs on the shared cluster
 	w := tftest.WithProvider(t, c.as(kafkatest.UserRoot, ""))
 	w.Converge(accessOf("t", "User:writer", `
   topics = {
@@ -129,14 +128,12 @@ func TestRealAccess_DocumentedPermissions(t *testing.T) {
 	w.Apply(tftest.Success)
 	w.Plan(tftest.NoChanges)
 	w.Destroy(tftest.Success)
-	c.SetGrants(t, kafkatest.UserWriter)
 }
 
 func TestRealAccess_LockOut(t *testing.T) {
 	const lockedOut = "Terraform would lock itself out"
 	c := freshSecure(t)
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"Alter", "DescribeConfigs"}})
-	defer c.SetGrants(t, kafkatest.UserWriter)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 
 	w.ExpectError(accessOf("t", "User:*", "permission = \"deny\"\n  cluster = [\"describe\"]"), lockedOut, "precedence")
@@ -199,7 +196,6 @@ func TestRealAccess_DefaultAllow(t *testing.T) {
 // KRaft lets a principal with All on the cluster delete any topic.
 func TestRealAccess_ClusterAllOverridesATopicDeny(t *testing.T) {
 	c := freshSecure(t)
-	defer c.SetGrants(t, kafkatest.UserWriter)
 	tftest.WithProvider(t, plainKafka(c)).ApplyConfig(
 		accessOf("allow", "User:writer", "cluster = [\"all\"]\n  topics = { all = [\"*\"] }") +
 			accessOf("deny", "User:writer", "permission = \"deny\"\n  topics = { delete = [\"*\"] }"))
@@ -222,6 +218,7 @@ func TestRealAccess_CreatesManyACLs(t *testing.T) {
 			Pattern:  access.Pattern{Type: access.Topics, Name: fmt.Sprint("t", i)}, Operation: "read",
 		}] = true
 	}
+	// Kafka deletes at most 10,000 ACLs per request, so Reset cannot clean up.
 	defer c.SetGrants(t, "many0")
 	defer c.SetGrants(t, "many1")
 

@@ -118,7 +118,6 @@ func TestRealScramCredential_RenameAndDestroyEndAuthentication(t *testing.T) {
 	}
 
 	c.SetGrants(t, "new", kafkatest.Grant{Operations: []string{"Alter", "DescribeConfigs"}})
-	defer c.SetGrants(t, "new")
 	w.Header = c.provider(kafkatest.ListenerSASL, noTLS+saslBlock("scram-sha-512", "new", "secret"))
 	w.ExpectError("", "Terraform would lock itself out", `"new" (SCRAM-SHA-512)`)
 	w.ExpectPlan(user("a", "new", "512", `password = "other"`), "Warning: The provider's own password changes")
