@@ -79,6 +79,6 @@ func setMemoryUse() {
 		debug.SetGCPercent(400)
 	}
 	if os.Getenv("GOMEMLIMIT") == "" {
-		debug.SetMemoryLimit(208 << 20)
+		debug.SetMemoryLimit(224 << 20)
 	}
 }

@@ -5,6 +5,7 @@ package storagelimit
 
 import (
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 
@@ -129,11 +130,16 @@ func directoryBins(dirs []measurement.LogDir, reported, share int64) []bin {
 // brokerBin merges the directories of a broker that does not report their sizes.
 func brokerBin(broker int64, dirs []measurement.LogDir, size int64) bin {
 	b := bin{broker: broker, size: size, replicas: map[measurement.Partition]int64{}}
-	for _, dir := range dirs {
-		for partition, bytes := range dir.Replicas {
-			b.replicas[partition] = bytes
-			b.used += bytes
+	if len(dirs) == 1 {
+		b.replicas = dirs[0].Replicas // a copy would take several MiB on a large cluster
+	} else {
+		for _, dir := range dirs {
+			maps.Copy(b.replicas, dir.Replicas)
 		}
+	}
+
+	for _, bytes := range b.replicas {
+		b.used += bytes
 	}
 	return b
 }
