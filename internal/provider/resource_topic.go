@@ -50,7 +50,7 @@ func (r *topicResource) ValidateConfig(
 	resp *resource.ValidateConfigResponse,
 ) {
 	var config topicModel
-	resp.Diagnostics.Append(req.Config.Get(ctx, &config)...)
+	resp.Diagnostics.Append(config.decode(ctx, req.Config.Get)...)
 	resp.Diagnostics.Append(validateName(path.Root("name"), config.Name)...)
 	settings, _ := settingsOf(config.Config)
 	for _, invalid := range settings.Validate() {
@@ -190,7 +190,7 @@ func (r *topicResource) write(ctx context.Context, name string, step plan.Step) 
 // Read refreshes the state from the snapshot.
 func (r *topicResource) Read(ctx context.Context, req resource.ReadRequest, resp *resource.ReadResponse) {
 	var state topicModel
-	resp.Diagnostics.Append(req.State.Get(ctx, &state)...)
+	resp.Diagnostics.Append(state.decode(ctx, req.State.Get)...)
 
 	s := r.session
 	c, err := s.open(ctx)

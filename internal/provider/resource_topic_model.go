@@ -4,11 +4,13 @@
 package provider
 
 import (
+	"context"
 	"reflect"
 	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework-timeouts/resource/timeouts"
 	"github.com/hashicorp/terraform-plugin-framework/attr"
+	"github.com/hashicorp/terraform-plugin-framework/diag"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
@@ -180,3 +182,28 @@ func managesUnlisted(key string, configured topicconfig.Settings, imported bool)
 
 	return true
 }
+
+// decode does what Get does with a struct, for the calls that Terraform makes for every topic of a plan. Get compiles a
+// regular expression for each struct field (internal/reflect/helpers.go, terraform-plugin-framework 1.19).
+func (m *topicModel) decode(ctx context.Context, get func(context.Context, any) diag.Diagnostics) diag.Diagnostics {
+	var object types.Object
+	diags := get(ctx, &object)
+
+	attributes := object.Attributes()
+	assign(&m.ID, attributes["id"])
+	assign(&m.Name, attributes["name"])
+	assign(&m.Partitions, attributes["partitions"])
+	assign(&m.ReplicationFactor, attributes["replication_factor"])
+	assign(&m.Config, attributes["config"])
+	assign(&m.TopicID, attributes["topic_id"])
+	assign(&m.ReservedBytes, attributes["reserved_bytes"])
+	assign(&m.ReservationSummary, attributes["reservation_summary"])
+	assign(&m.DeletionProtection, attributes["deletion_protection"])
+	assign(&m.AllowDataLoss, attributes["allow_data_loss"])
+	assign(&m.DeleteRemoteData, attributes["delete_remote_data_on_disable"])
+	assign(&m.Throughput, attributes["throughput_bytes_per_second"])
+	assign(&m.Timeouts, attributes["timeouts"])
+	return diags
+}
+
+func assign[T attr.Value](field *T, value attr.Value) { *field, _ = value.(T) }

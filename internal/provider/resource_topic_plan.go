@@ -57,7 +57,8 @@ func newTopicPlanner(
 ) *topicPlanner {
 	p := &topicPlanner{session: s, req: req, resp: resp}
 	if !req.State.Raw.IsNull() {
-		resp.Diagnostics.Append(req.State.Get(ctx, &p.state)...)
+		p.state = &topicModel{}
+		resp.Diagnostics.Append(p.state.decode(ctx, req.State.Get)...)
 		p.state.loadClusterID(ctx, req.Private)
 	}
 
@@ -66,7 +67,8 @@ func newTopicPlanner(
 	case p.state != nil && req.Plan.Raw.Equal(req.State.Raw):
 		p.config = new(*p.state) // most topics are unchanged, and decoding is expensive
 	default:
-		resp.Diagnostics.Append(req.Config.Get(ctx, &p.config)...)
+		p.config = &topicModel{}
+		resp.Diagnostics.Append(p.config.decode(ctx, req.Config.Get)...)
 	}
 
 	p.replaced = isReplacementCreate(ctx, req, resp)
