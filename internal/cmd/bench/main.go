@@ -31,19 +31,27 @@ var (
 	rounds      = flag.Int("rounds", 1, "number of rounds; the one with the median time is printed")
 	parallelism = flag.Int("parallelism", 10, "value of Terraform's -parallelism option")
 	delay       = flag.Duration("delay", 0, "network delay of the fake cluster, such as 20ms")
+	destroy     = flag.Bool("destroy", true, "also measure destroy, which takes some providers minutes")
 	real        = flag.Bool("real", false, "start three real brokers; requires Java and Maven")
 )
 
-// phases are the commands that are measured, in order.
-var phases = []struct {
+// phase is a Terraform command that is measured.
+type phase struct {
 	name string
 	args []string
-}{
-	{"first plan", []string{"plan", "-out=plan"}},
-	{"apply", []string{"apply", "plan"}},
-	{"no-op plan", []string{"plan", "-detailed-exitcode"}},
-	{"growing plan", []string{"plan", "-var=retention_bytes=2147483648"}},
-	{"destroy", []string{"destroy", "-auto-approve"}},
+}
+
+func phases() []phase {
+	all := []phase{
+		{"first plan", []string{"plan", "-out=plan"}},
+		{"apply", []string{"apply", "plan"}},
+		{"no-op plan", []string{"plan", "-detailed-exitcode"}},
+		{"growing plan", []string{"plan", "-var=retention_bytes=2147483648"}},
+	}
+	if *destroy {
+		all = append(all, phase{"destroy", []string{"destroy", "-auto-approve"}})
+	}
+	return all
 }
 
 // Subcommands that bench uses for its child processes.
@@ -101,17 +109,11 @@ func bench(ctx context.Context) error {
 		return err
 	}
 
-	c, err := startCluster()
-	if err != nil {
-		return err
-	}
-	defer c.stop()
-
 	samples := map[cell][]sample{}
 	for round := range *rounds {
 		for _, s := range subjects {
 			fmt.Fprintf(os.Stderr, "round %d of %d: %s\n", round+1, *rounds, s.name)
-			if err := measure(ctx, c, s, samples); err != nil {
+			if err := measure(ctx, s, samples); err != nil {
 				return fmt.Errorf("%s: %w", s.name, err)
 			}
 		}
@@ -124,8 +126,14 @@ func bench(ctx context.Context) error {
 // cell is one row of the report.
 type cell struct{ phase, subject string }
 
-// measure runs all phases for one subject, in a sandbox of its own.
-func measure(ctx context.Context, c cluster, subject subject, samples map[cell][]sample) error {
+// measure runs all phases for one subject, with a cluster and a sandbox of its own.
+func measure(ctx context.Context, subject subject, samples map[cell][]sample) error {
+	c, err := startCluster()
+	if err != nil {
+		return err
+	}
+	defer c.stop()
+
 	sandbox, err := tftest.NewSandbox()
 	if err != nil {
 		return err
@@ -137,7 +145,7 @@ func measure(ctx context.Context, c cluster, subject subject, samples map[cell][
 		return err
 	}
 
-	for _, phase := range phases {
+	for _, phase := range phases() {
 		if err := os.WriteFile(usage, nil, 0o600); err != nil {
 			return err
 		}
@@ -168,7 +176,7 @@ func report(subjects []subject, samples map[cell][]sample) {
 	fmt.Printf("%d topics, median of %d\n", *topics, *rounds)
 	fmt.Printf("%-12s %-16s %9s %14s %10s  %s\n", "", "", "wall", "provider CPU", "memory", "requests")
 
-	for _, phase := range phases {
+	for _, phase := range phases() {
 		for _, subject := range subjects {
 			all := samples[cell{phase.name, subject.name}]
 			slices.SortFunc(all, func(a, b sample) int { return cmp.Compare(a.wall, b.wall) })

@@ -11,7 +11,6 @@ import (
 	"os"
 	"path/filepath"
 	"text/template"
-	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
@@ -60,7 +59,7 @@ resource "kafka_topic" "this" ` + topicsTemplate
 
 const topicsTemplate = `{
   count              = {{.Topics}}
-  name               = "bench-{{.Run}}-${count.index}"
+  name               = "bench-${count.index}"
   partitions         = 3
   replication_factor = 3
   config             = { "retention.bytes" = var.retention_bytes, "retention.ms" = "1209600000" }
@@ -81,8 +80,7 @@ func (s subject) install(sandbox *tftest.Sandbox, servers, usage string) error {
 		return err
 	}
 
-	// Each run has new topic names, because brokers take a while to delete the previous ones.
-	values := map[string]any{"Topics": *topics, "Servers": servers, "Run": time.Now().UnixNano()}
+	values := map[string]any{"Topics": *topics, "Servers": servers}
 	var configuration bytes.Buffer
 	if err := template.Must(template.New(s.name).Parse(s.template)).Execute(&configuration, values); err != nil {
 		return err
