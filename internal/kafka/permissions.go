@@ -5,6 +5,7 @@ package kafka
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"math"
 
@@ -129,4 +130,34 @@ func (c *Client) clusterOperationsFromMetadata(ctx context.Context) (authorized 
 	}
 
 	return AuthorizedOperations(response.AuthorizedOperations), response.AuthorizedOperations != math.MinInt32, nil
+}
+
+// MayDescribeAll reports whether the principal may describe every topic with the prefix, which must be the same in all
+// calls. A topic listing silently omits unauthorized topics, so this requests a random name: Kafka reports it as
+// unknown only to principals that may describe it.
+func (c *Client) MayDescribeAll(ctx context.Context, prefix string) (bool, error) {
+	ask := func(prefix string) func() (bool, error) {
+		return func() (bool, error) {
+			err := c.mayDescribe(ctx, prefix+rand.Text())
+			if IsAuthorization(err) {
+				return false, nil
+			}
+			return err == nil, err
+		}
+	}
+
+	all, err := c.describesAll.get(ask(""))
+	if err != nil || all || prefix == "" {
+		return all, err
+	}
+
+	return c.seesPrefix.get(ask(prefix))
+}
+
+// mayDescribe returns nil if the principal may describe a topic, whether or not it exists.
+func (c *Client) mayDescribe(ctx context.Context, name string) error {
+	if err := c.Lookup(ctx, name); !IsUnknownTopic(err) {
+		return err
+	}
+	return nil
 }

@@ -316,3 +316,8 @@ func describeReassignments(reassignments []Reassignment) string {
 	}
 	return strings.Join(texts, "; ")
 }
+
+// ValidateReplicas checks the permission for [Client.SetReplicationFactor] by sending an empty reassignment.
+func (c *Client) ValidateReplicas(ctx context.Context, name string) error {
+	return c.validate(ctx, 1, func(ctx context.Context) error { return c.sendReassignments(ctx, name, nil) })
+}

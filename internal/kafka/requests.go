@@ -4,7 +4,6 @@
 package kafka
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 
@@ -183,36 +182,62 @@ func (c *Client) describeTopic(ctx context.Context, name string) (map[string]Ent
 	return described.entries[name], err
 }
 
-// Lookup requests one topic by name. Unlike a listing of all topics, it distinguishes a missing topic
-// ([IsUnknownTopic]) from a hidden one ([IsAuthorization]).
-func (c *Client) Lookup(ctx context.Context, name string) error {
-	_, err := c.lookup(ctx, name)
-	return err
+// metadata sends a metadata request without automatic topic creation. It bypasses the client library's cache, because
+// the response must reflect the last write.
+func (c *Client) metadata(ctx context.Context, request *kmsg.MetadataRequest) (*kmsg.MetadataResponse, string, error) {
+	request.AllowAutoTopicCreation = false
+	return sendRequest[*kmsg.MetadataResponse](ctx, c, request)
 }
 
-// Reread reads a topic's current state, including this process's writes. Never derive planned values from it, because
-// Terraform requires them to match between plan and apply. For a missing topic, the error matches [IsUnknownTopic].
-func (c *Client) Reread(ctx context.Context, name string) (topic Topic, err error) {
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
-	defer cancel()
-
-	err = c.retry(ctx, func() error {
-		topic, err = c.lookup(ctx, name)
-		if id, ours := c.created.Load(name); ours && (IsUnknownTopic(err) || err == nil && id != "" && id != topic.ID) {
-			return retriable(cmp.Or(err, error(kerr.UnknownTopicOrPartition))) // this broker lags behind the creation
-		}
-		if err != nil {
-			return err
-		}
-
-		if topic.Entries, err = c.describeTopic(ctx, name); IsUnknownTopic(err) {
-			return retriable(err) // the topic is in the metadata, so this broker lags
-		}
-		return err
-	})
+// liveBrokers reads the current brokers.
+func (c *Client) liveBrokers(ctx context.Context) ([]Broker, error) {
+	response, _, err := c.metadata(ctx, onlyBrokers())
 	if err != nil {
-		return Topic{}, err
+		return nil, err
+	}
+	return brokersFromMetadata(response), nil
+}
+
+// described is the result of one DescribeConfigs request.
+type described struct {
+	entries map[string]map[string]Entry
+	failed  map[string]error
+}
+
+// describe reads the settings of several topics in one request. Errors of single topics are returned in failed. A topic
+// that the response omits also counts as failed, never as having no settings.
+func (c *Client) describe(ctx context.Context, names []string) (described, error) {
+	request := kmsg.NewPtrDescribeConfigsRequest()
+	for _, name := range names {
+		resource := kmsg.NewDescribeConfigsRequestResource()
+		resource.ResourceType = kmsg.ConfigResourceTypeTopic
+		resource.ResourceName = name
+		request.Resources = append(request.Resources, resource)
 	}
 
-	return topic, nil
+	out := described{entries: map[string]map[string]Entry{}, failed: map[string]error{}}
+	response, broker, err := sendRequest[*kmsg.DescribeConfigsResponse](ctx, c, request)
+	if err != nil {
+		return out, err
+	}
+
+	pool := topicconfig.Pool[Entry]{}
+	for _, resource := range response.Resources {
+		name := resource.ResourceName
+		if err := newError("DescribeConfigs", name, resource.ErrorCode, resource.ErrorMessage, broker); err != nil {
+			out.failed[name] = err
+			continue
+		}
+		out.entries[name] = pool.Share(entriesFromDescribe(resource.Configs))
+		c.config.markServiceManaged(out.entries[name])
+	}
+
+	for _, name := range names {
+		if out.entries[name] == nil && out.failed[name] == nil {
+			message := "the response omitted the topic"
+			out.failed[name] = newError("DescribeConfigs", name, kerr.UnknownServerError.Code, &message, broker)
+		}
+	}
+
+	return out, nil
 }

@@ -6,15 +6,11 @@ package kafka
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
-	"fmt"
 	"maps"
 	"slices"
-	"sync"
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
@@ -61,42 +57,6 @@ const (
 	describeParallel = 4
 )
 
-// Snapshot returns the snapshot of the cluster, taking it on the first call.
-func (c *Client) Snapshot(ctx context.Context) (*Snapshot, error) {
-	return c.snapshot.get(func() (*Snapshot, error) { return c.Read(ctx) })
-}
-
-// cachedSnapshot returns the snapshot, or nil if none has been taken.
-func (c *Client) cachedSnapshot() *Snapshot {
-	c.snapshot.mu.Lock()
-	defer c.snapshot.mu.Unlock()
-	return c.snapshot.value
-}
-
-// once caches a value that is read once per process; concurrent callers share the read. Errors are cached too, so that
-// an unreachable cluster costs one timeout instead of one per topic. Only a cancellation is not cached.
-type once[T any] struct {
-	mu    sync.Mutex
-	taken bool
-	value T
-	err   error
-}
-
-func (o *once[T]) get(read func() (T, error)) (T, error) {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-
-	if !o.taken {
-		value, err := read()
-		if err != nil && isCancelled(err) {
-			return value, err
-		}
-		o.value, o.err, o.taken = value, err, true
-	}
-
-	return o.value, o.err
-}
-
 // Read takes a new snapshot with one metadata request, one DescribeConfigs request per batch of topics, and the
 // requests for defaults. Plans must use [Client.Snapshot] instead.
 func (c *Client) Read(ctx context.Context) (*Snapshot, error) {
@@ -141,89 +101,6 @@ func (c *Client) Read(ctx context.Context) (*Snapshot, error) {
 	return snapshot, nil
 }
 
-// BrokerWith returns the name of a broker that knows the topic, or "". A broker that is catching up omits topics, so
-// its response alone does not prove a deletion. Each broker is asked once per process.
-func (c *Client) BrokerWith(ctx context.Context, topic string) string {
-	found, _ := c.elsewhere.get(func() (map[string]string, error) {
-		found := map[string]string{}
-		for id, response := range c.metadataByBroker(ctx, nil) {
-			for _, topic := range response.Topics {
-				if topic.Topic != nil && topic.ErrorCode == 0 {
-					found[*topic.Topic] = fmt.Sprintf("broker %d", id)
-				}
-			}
-		}
-		return found, nil
-	})
-
-	return found[topic]
-}
-
-// metadataByBroker requests the given topics, or all topics if nil, from each broker of the snapshot. It omits brokers
-// that do not respond quickly.
-func (c *Client) metadataByBroker(
-	ctx context.Context, topics []kmsg.MetadataRequestTopic,
-) map[int64]*kmsg.MetadataResponse {
-	snapshot := c.cachedSnapshot()
-	if snapshot == nil {
-		return nil
-	}
-
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout/6)
-	defer cancel()
-
-	var mu sync.Mutex
-	var group sync.WaitGroup
-	responses := map[int64]*kmsg.MetadataResponse{}
-	for _, broker := range snapshot.Brokers {
-		group.Go(func() {
-			request := kmsg.NewPtrMetadataRequest()
-			request.Topics, request.AllowAutoTopicCreation = topics, false
-			response, err := request.RequestWith(ctx, c.kgo.Broker(int(broker.ID)))
-			if err != nil {
-				return
-			}
-
-			mu.Lock()
-			defer mu.Unlock()
-			responses[broker.ID] = response
-		})
-	}
-	group.Wait()
-
-	return responses
-}
-
-// MayDescribeAll reports whether the principal may describe every topic with the prefix, which must be the same in all
-// calls. A topic listing silently omits unauthorized topics, so this requests a random name: Kafka reports it as
-// unknown only to principals that may describe it.
-func (c *Client) MayDescribeAll(ctx context.Context, prefix string) (bool, error) {
-	ask := func(prefix string) func() (bool, error) {
-		return func() (bool, error) {
-			err := c.mayDescribe(ctx, prefix+rand.Text())
-			if IsAuthorization(err) {
-				return false, nil
-			}
-			return err == nil, err
-		}
-	}
-
-	all, err := c.describesAll.get(ask(""))
-	if err != nil || all || prefix == "" {
-		return all, err
-	}
-
-	return c.seesPrefix.get(ask(prefix))
-}
-
-// mayDescribe returns nil if the principal may describe a topic, whether or not it exists.
-func (c *Client) mayDescribe(ctx context.Context, name string) error {
-	if err := c.Lookup(ctx, name); !IsUnknownTopic(err) {
-		return err
-	}
-	return nil
-}
-
 // brokersFromMetadata returns the live brokers, sorted by ID.
 func brokersFromMetadata(response *kmsg.MetadataResponse) []Broker {
 	var brokers []Broker
@@ -237,22 +114,6 @@ func brokersFromMetadata(response *kmsg.MetadataResponse) []Broker {
 
 	slices.SortFunc(brokers, func(a, b Broker) int { return cmp.Compare(a.ID, b.ID) })
 	return brokers
-}
-
-// liveBrokers reads the current brokers.
-func (c *Client) liveBrokers(ctx context.Context) ([]Broker, error) {
-	response, _, err := c.metadata(ctx, onlyBrokers())
-	if err != nil {
-		return nil, err
-	}
-	return brokersFromMetadata(response), nil
-}
-
-// metadata sends a metadata request without automatic topic creation. It bypasses the client library's cache, because
-// the response must reflect the last write.
-func (c *Client) metadata(ctx context.Context, request *kmsg.MetadataRequest) (*kmsg.MetadataResponse, string, error) {
-	request.AllowAutoTopicCreation = false
-	return sendRequest[*kmsg.MetadataResponse](ctx, c, request)
 }
 
 // describeAll adds the settings to every topic in the snapshot.
@@ -305,48 +166,4 @@ func (c *Client) describeAll(ctx context.Context, snapshot *Snapshot) error {
 	}
 
 	return nil
-}
-
-// described is the result of one DescribeConfigs request.
-type described struct {
-	entries map[string]map[string]Entry
-	failed  map[string]error
-}
-
-// describe reads the settings of several topics in one request. Errors of single topics are returned in failed. A topic
-// that the response omits also counts as failed, never as having no settings.
-func (c *Client) describe(ctx context.Context, names []string) (described, error) {
-	request := kmsg.NewPtrDescribeConfigsRequest()
-	for _, name := range names {
-		resource := kmsg.NewDescribeConfigsRequestResource()
-		resource.ResourceType = kmsg.ConfigResourceTypeTopic
-		resource.ResourceName = name
-		request.Resources = append(request.Resources, resource)
-	}
-
-	out := described{entries: map[string]map[string]Entry{}, failed: map[string]error{}}
-	response, broker, err := sendRequest[*kmsg.DescribeConfigsResponse](ctx, c, request)
-	if err != nil {
-		return out, err
-	}
-
-	pool := topicconfig.Pool[Entry]{}
-	for _, resource := range response.Resources {
-		name := resource.ResourceName
-		if err := newError("DescribeConfigs", name, resource.ErrorCode, resource.ErrorMessage, broker); err != nil {
-			out.failed[name] = err
-			continue
-		}
-		out.entries[name] = pool.Share(entriesFromDescribe(resource.Configs))
-		c.config.markServiceManaged(out.entries[name])
-	}
-
-	for _, name := range names {
-		if out.entries[name] == nil && out.failed[name] == nil {
-			message := "the response omitted the topic"
-			out.failed[name] = newError("DescribeConfigs", name, kerr.UnknownServerError.Code, &message, broker)
-		}
-	}
-
-	return out, nil
 }

@@ -8,131 +8,11 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"sync"
-	"sync/atomic"
-	"time"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
-
-// history records the writes of this process.
-type history struct {
-	// wrote is set when the first write starts, which means that a plan is being applied.
-	wrote   atomic.Bool
-	deleted sync.Map // set of topic names
-	created sync.Map // topic name to topic ID
-	grown   sync.Map // topic name to partition count
-}
-
-// Exists reports whether a topic is in the snapshot, readable or not, and has not been deleted by this process.
-func (c *Client) Exists(name string) bool {
-	snapshot := c.cachedSnapshot()
-	if _, deleted := c.deleted.Load(name); snapshot == nil || deleted {
-		return false
-	}
-
-	_, unreadable := snapshot.Unreadable[name]
-	_, readable := snapshot.Topics[name]
-	return readable || unreadable
-}
-
-// write calls send and retries retriable errors for up to the request timeout. Throttling (KIP-599) is a sign of a
-// healthy cluster, so it is retried until ctx ends. A request in flight is never canceled, because its result must not
-// be lost. factor is the number of brokers that the write requires.
-func (c *Client) write(ctx context.Context, factor int64, send func(context.Context) error) error {
-	c.wrote.Store(true)
-	deadline := time.Now().Add(c.config.RequestTimeout)
-	return c.retry(ctx, func() error {
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		if !c.throttles.wait(ctx) {
-			return retriable(kerr.ThrottlingQuotaExceeded)
-		}
-
-		err := send(context.WithoutCancel(ctx))
-		var response *Error
-		switch {
-		case !errors.As(err, &response):
-			return err
-		case IsThrottled(err):
-			deadline = time.Now().Add(c.config.RequestTimeout)
-			return retriable(err)
-		case time.Now().After(deadline):
-			return err
-		case isRetriable(err) && !IsUnknownTopic(err), c.brokersRestarting(factor, err): // the controller never lags
-			return retriable(err)
-		}
-		return err
-	})
-}
-
-// factorOrDefault returns the replication factor, or the cluster's default if it is below 1.
-func (c *Client) factorOrDefault(factor int64) int64 {
-	if snapshot := c.cachedSnapshot(); factor < 1 && snapshot != nil {
-		return snapshot.Defaults.ReplicationFactor
-	}
-	return factor
-}
-
-// hadBrokers reports whether the snapshot has enough brokers for a replication factor. This distinguishes a broker that
-// is briefly down for a restart from a cluster that is too small.
-func (c *Client) hadBrokers(factor int64) bool {
-	snapshot := c.cachedSnapshot()
-	return snapshot != nil && int64(len(snapshot.Brokers)) >= c.factorOrDefault(factor)
-}
-
-// brokersRestarting reports whether a write failed for lack of brokers, although the snapshot has enough.
-func (c *Client) brokersRestarting(factor int64, err error) bool {
-	return errors.Is(err, kerr.InvalidReplicationFactor) && c.hadBrokers(factor)
-}
-
-// validate sends a validate-only request. After the first write of this process it sends nothing, because the write
-// itself reports any error. A restarting broker is not a failure, since the write would wait for it; metadata lags
-// behind the controller, so the broker list is polled briefly.
-//
-// In KRaft, a validate-only request uses as much controller mutation quota (KIP-599) as the write
-// (ReplicationControlManager.createTopic, Apache Kafka 4.4), so the first throttled one stops all validation.
-func (c *Client) validate(ctx context.Context, factor int64, ask func(context.Context) error) error {
-	if c.wrote.Load() {
-		return nil
-	}
-	if c.validation.Err() != nil {
-		return kerr.ThrottlingQuotaExceeded
-	}
-
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
-	defer cancel()
-	defer context.AfterFunc(c.validation, cancel)()
-
-	deadline := time.Now().Add(c.config.RequestTimeout / 6)
-	err := c.retry(ctx, func() error {
-		rejected := ask(ctx)
-		if IsThrottled(rejected) {
-			c.stopValidation()
-		}
-		if !c.brokersRestarting(factor, rejected) {
-			return rejected
-		}
-
-		brokers, err := c.liveBrokers(ctx)
-		switch {
-		case err == nil && int64(len(brokers)) < c.factorOrDefault(factor):
-			return nil
-		case time.Now().After(deadline):
-			return rejected
-		}
-		return retriable(rejected)
-	})
-
-	if isCancelled(err) && c.validation.Err() != nil {
-		return kerr.ThrottlingQuotaExceeded
-	}
-
-	return err
-}
 
 // ValidateCreate validates [Client.Create] without changing anything. It also fails if the new topic would be
 // unreadable.
@@ -147,11 +27,6 @@ func (c *Client) ValidateCreate(ctx context.Context, topic NewTopic) error {
 		}
 		return c.mayDescribe(ctx, topic.Name)
 	})
-}
-
-// ValidateReplicas checks the permission for [Client.SetReplicationFactor] by sending an empty reassignment.
-func (c *Client) ValidateReplicas(ctx context.Context, name string) error {
-	return c.validate(ctx, 1, func(ctx context.Context) error { return c.sendReassignments(ctx, name, nil) })
 }
 
 // ValidatePartitions validates [Client.SetPartitions] without changing anything.
@@ -228,25 +103,6 @@ func (c *Client) awaitPartitions(ctx context.Context, name string, partitions in
 		return retriableUnlessPermanent(err)
 	})
 	return topic, err
-}
-
-// lookupComplete is like lookup, but fails if partitions that this process added are missing. Each request may go to a
-// different broker, so one complete response does not guarantee the next.
-func (c *Client) lookupComplete(ctx context.Context, name string) (Topic, error) {
-	topic, err := c.lookup(ctx, name)
-	grown, _ := c.grown.Load(name)
-	if partitions, _ := grown.(int64); err == nil && topic.Partitions < partitions {
-		err = errors.New("metadata does not show all partitions yet")
-	}
-	return topic, err
-}
-
-// factorOf returns a topic's replication factor in the snapshot, and at least 1.
-func (c *Client) factorOf(name string) int64 {
-	if snapshot := c.cachedSnapshot(); snapshot != nil {
-		return max(1, snapshot.Topics[name].ReplicationFactor)
-	}
-	return 1
 }
 
 // Change alters a topic's settings incrementally and reads them back. It returns a [*NotStoredError] if the cluster

@@ -1,0 +1,147 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package kafka
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"sync/atomic"
+
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kmsg"
+)
+
+// history records the writes of this process.
+type history struct {
+	// wrote is set when the first write starts, which means that a plan is being applied.
+	wrote   atomic.Bool
+	deleted sync.Map // set of topic names
+	created sync.Map // topic name to topic ID
+	grown   sync.Map // topic name to partition count
+}
+
+// Snapshot returns the snapshot of the cluster, taking it on the first call.
+func (c *Client) Snapshot(ctx context.Context) (*Snapshot, error) {
+	return c.snapshot.get(func() (*Snapshot, error) { return c.Read(ctx) })
+}
+
+// cachedSnapshot returns the snapshot, or nil if none has been taken.
+func (c *Client) cachedSnapshot() *Snapshot {
+	c.snapshot.mu.Lock()
+	defer c.snapshot.mu.Unlock()
+	return c.snapshot.value
+}
+
+// Exists reports whether a topic is in the snapshot, readable or not, and has not been deleted by this process.
+func (c *Client) Exists(name string) bool {
+	snapshot := c.cachedSnapshot()
+	if _, deleted := c.deleted.Load(name); snapshot == nil || deleted {
+		return false
+	}
+
+	_, unreadable := snapshot.Unreadable[name]
+	_, readable := snapshot.Topics[name]
+	return readable || unreadable
+}
+
+// Lookup requests one topic by name. Unlike a listing of all topics, it distinguishes a missing topic
+// ([IsUnknownTopic]) from a hidden one ([IsAuthorization]).
+func (c *Client) Lookup(ctx context.Context, name string) error {
+	_, err := c.lookup(ctx, name)
+	return err
+}
+
+// Reread reads a topic's current state, including this process's writes. Never derive planned values from it, because
+// Terraform requires them to match between plan and apply. For a missing topic, the error matches [IsUnknownTopic].
+func (c *Client) Reread(ctx context.Context, name string) (topic Topic, err error) {
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
+	defer cancel()
+
+	err = c.retry(ctx, func() error {
+		topic, err = c.lookup(ctx, name)
+		if id, ours := c.created.Load(name); ours && (IsUnknownTopic(err) || err == nil && id != "" && id != topic.ID) {
+			return retriable(cmp.Or(err, error(kerr.UnknownTopicOrPartition))) // this broker lags behind the creation
+		}
+		if err != nil {
+			return err
+		}
+
+		if topic.Entries, err = c.describeTopic(ctx, name); IsUnknownTopic(err) {
+			return retriable(err) // the topic is in the metadata, so this broker lags
+		}
+		return err
+	})
+	if err != nil {
+		return Topic{}, err
+	}
+
+	return topic, nil
+}
+
+// lookupComplete is like lookup, but fails if partitions that this process added are missing. Each request may go to a
+// different broker, so one complete response does not guarantee the next.
+func (c *Client) lookupComplete(ctx context.Context, name string) (Topic, error) {
+	topic, err := c.lookup(ctx, name)
+	grown, _ := c.grown.Load(name)
+	if partitions, _ := grown.(int64); err == nil && topic.Partitions < partitions {
+		err = errors.New("metadata does not show all partitions yet")
+	}
+	return topic, err
+}
+
+// BrokerWith returns the name of a broker that knows the topic, or "". A broker that is catching up omits topics, so
+// its response alone does not prove a deletion. Each broker is asked once per process.
+func (c *Client) BrokerWith(ctx context.Context, topic string) string {
+	found, _ := c.elsewhere.get(func() (map[string]string, error) {
+		found := map[string]string{}
+		for id, response := range c.metadataByBroker(ctx, nil) {
+			for _, topic := range response.Topics {
+				if topic.Topic != nil && topic.ErrorCode == 0 {
+					found[*topic.Topic] = fmt.Sprintf("broker %d", id)
+				}
+			}
+		}
+		return found, nil
+	})
+
+	return found[topic]
+}
+
+// metadataByBroker requests the given topics, or all topics if nil, from each broker of the snapshot. It omits brokers
+// that do not respond quickly.
+func (c *Client) metadataByBroker(
+	ctx context.Context, topics []kmsg.MetadataRequestTopic,
+) map[int64]*kmsg.MetadataResponse {
+	snapshot := c.cachedSnapshot()
+	if snapshot == nil {
+		return nil
+	}
+
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout/6)
+	defer cancel()
+
+	var mu sync.Mutex
+	var group sync.WaitGroup
+	responses := map[int64]*kmsg.MetadataResponse{}
+	for _, broker := range snapshot.Brokers {
+		group.Go(func() {
+			request := kmsg.NewPtrMetadataRequest()
+			request.Topics, request.AllowAutoTopicCreation = topics, false
+			response, err := request.RequestWith(ctx, c.kgo.Broker(int(broker.ID)))
+			if err != nil {
+				return
+			}
+
+			mu.Lock()
+			defer mu.Unlock()
+			responses[broker.ID] = response
+		})
+	}
+	group.Wait()
+
+	return responses
+}

@@ -1,0 +1,116 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package kafka
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kerr"
+)
+
+// write calls send and retries retriable errors for up to the request timeout. Throttling (KIP-599) is a sign of a
+// healthy cluster, so it is retried until ctx ends. A request in flight is never canceled, because its result must not
+// be lost. factor is the number of brokers that the write requires.
+func (c *Client) write(ctx context.Context, factor int64, send func(context.Context) error) error {
+	c.wrote.Store(true)
+	deadline := time.Now().Add(c.config.RequestTimeout)
+	return c.retry(ctx, func() error {
+		if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		if !c.throttles.wait(ctx) {
+			return retriable(kerr.ThrottlingQuotaExceeded)
+		}
+
+		err := send(context.WithoutCancel(ctx))
+		var response *Error
+		switch {
+		case !errors.As(err, &response):
+			return err
+		case IsThrottled(err):
+			deadline = time.Now().Add(c.config.RequestTimeout)
+			return retriable(err)
+		case time.Now().After(deadline):
+			return err
+		case isRetriable(err) && !IsUnknownTopic(err), c.brokersRestarting(factor, err): // the controller never lags
+			return retriable(err)
+		}
+		return err
+	})
+}
+
+// validate sends a validate-only request. After the first write of this process it sends nothing, because the write
+// itself reports any error. A restarting broker is not a failure, since the write would wait for it; metadata lags
+// behind the controller, so the broker list is polled briefly.
+//
+// In KRaft, a validate-only request uses as much controller mutation quota (KIP-599) as the write
+// (ReplicationControlManager.createTopic, Apache Kafka 4.4), so the first throttled one stops all validation.
+func (c *Client) validate(ctx context.Context, factor int64, ask func(context.Context) error) error {
+	if c.wrote.Load() {
+		return nil
+	}
+	if c.validation.Err() != nil {
+		return kerr.ThrottlingQuotaExceeded
+	}
+
+	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
+	defer cancel()
+	defer context.AfterFunc(c.validation, cancel)()
+
+	deadline := time.Now().Add(c.config.RequestTimeout / 6)
+	err := c.retry(ctx, func() error {
+		rejected := ask(ctx)
+		if IsThrottled(rejected) {
+			c.stopValidation()
+		}
+		if !c.brokersRestarting(factor, rejected) {
+			return rejected
+		}
+
+		brokers, err := c.liveBrokers(ctx)
+		switch {
+		case err == nil && int64(len(brokers)) < c.factorOrDefault(factor):
+			return nil
+		case time.Now().After(deadline):
+			return rejected
+		}
+		return retriable(rejected)
+	})
+
+	if isCancelled(err) && c.validation.Err() != nil {
+		return kerr.ThrottlingQuotaExceeded
+	}
+
+	return err
+}
+
+// brokersRestarting reports whether a write failed for lack of brokers, although the snapshot has enough.
+func (c *Client) brokersRestarting(factor int64, err error) bool {
+	return errors.Is(err, kerr.InvalidReplicationFactor) && c.hadBrokers(factor)
+}
+
+// hadBrokers reports whether the snapshot has enough brokers for a replication factor. This distinguishes a broker that
+// is briefly down for a restart from a cluster that is too small.
+func (c *Client) hadBrokers(factor int64) bool {
+	snapshot := c.cachedSnapshot()
+	return snapshot != nil && int64(len(snapshot.Brokers)) >= c.factorOrDefault(factor)
+}
+
+// factorOrDefault returns the replication factor, or the cluster's default if it is below 1.
+func (c *Client) factorOrDefault(factor int64) int64 {
+	if snapshot := c.cachedSnapshot(); factor < 1 && snapshot != nil {
+		return snapshot.Defaults.ReplicationFactor
+	}
+	return factor
+}
+
+// factorOf returns a topic's replication factor in the snapshot, and at least 1.
+func (c *Client) factorOf(name string) int64 {
+	if snapshot := c.cachedSnapshot(); snapshot != nil {
+		return max(1, snapshot.Topics[name].ReplicationFactor)
+	}
+	return 1
+}
