@@ -16,17 +16,15 @@ import (
 // version check (ZkAdminManager, Kafka 3.8). So that no write undoes another, all of them go to the controller, one at
 // a time. kadm cannot be used for this, because it sends quota changes to any broker.
 type Accounts struct {
-	client  *Client
+	conn    *connection
+	writer  *writer
 	writing sync.Mutex
 }
-
-// NewAccounts returns a client for credentials and quotas. It does no I/O.
-func NewAccounts(client *Client) *Accounts { return &Accounts{client: client} }
 
 func (a *Accounts) write(ctx context.Context, send func(context.Context) error) error {
 	a.writing.Lock()
 	defer a.writing.Unlock()
-	return a.client.write(ctx, 1, send)
+	return a.writer.write(ctx, 1, send)
 }
 
 // controllerRequest makes franz-go route a request to the controller.

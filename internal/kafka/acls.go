@@ -28,7 +28,8 @@ var ErrACLsNotVisible = errors.New("the brokers do not show the acknowledged cha
 // ACLs reads and changes the ACLs of a cluster. It lists them once, and then keeps track of its own changes.
 // It is safe for concurrent use.
 type ACLs struct {
-	client   *Client
+	conn     *connection
+	writer   *writer
 	snapshot once[access.Set]
 
 	mu      sync.Mutex
@@ -36,9 +37,6 @@ type ACLs struct {
 	// complete has the identities whose ACLs are known to be in current. It is nil if that holds for all identities.
 	complete map[access.Identity]bool
 }
-
-// NewACLs returns an ACL client. It does no I/O.
-func NewACLs(client *Client) *ACLs { return &ACLs{client: client} }
 
 // Snapshot returns all ACLs as of the first call. The caller must not modify the set.
 func (a *ACLs) Snapshot(ctx context.Context) (access.Set, error) {
@@ -149,7 +147,7 @@ func (a *ACLs) write(ctx context.Context, acls access.Set, send func(context.Con
 	onCluster := acls.OfType(access.Cluster)
 	for _, group := range []access.Set{acls.Difference(onCluster), onCluster} {
 		for batch := range slices.Chunk(group.Sorted(), aclBatchSize) {
-			err := a.client.write(ctx, 1, func(ctx context.Context) error { return send(ctx, batch) })
+			err := a.writer.write(ctx, 1, func(ctx context.Context) error { return send(ctx, batch) })
 			if err != nil {
 				return err
 			}
@@ -160,10 +158,10 @@ func (a *ACLs) write(ctx context.Context, acls access.Set, send func(context.Con
 
 // await polls until a broker shows all of the ACLs or none of them. Brokers lag behind the controller.
 func (a *ACLs) await(ctx context.Context, acls access.Set, present bool) error {
-	ctx, cancel := a.client.withTimeout(ctx, a.client.config.RequestTimeout)
+	ctx, cancel := a.conn.withTimeout(ctx, a.conn.config.RequestTimeout)
 	defer cancel()
 
-	return a.client.retry(ctx, func() error {
+	return a.conn.retry(ctx, func() error {
 		shown := access.Set{}
 		for _, identity := range acls.Identities() {
 			found, err := a.describe(ctx, &identity)

@@ -83,7 +83,7 @@ func (a *ACLs) describe(ctx context.Context, identity *access.Identity) (access.
 		request.PermissionType = permissionType(*identity)
 	}
 
-	response, broker, err := sendRequest[*kmsg.DescribeACLsResponse](ctx, a.client, request)
+	response, broker, err := sendRequest[*kmsg.DescribeACLsResponse](ctx, a.conn, request)
 	if err != nil {
 		return nil, err
 	}
@@ -119,7 +119,7 @@ func (a *ACLs) sendCreate(ctx context.Context, acls []access.ACL) error {
 		request.Creations = append(request.Creations, aclCreation(acl))
 	}
 
-	response, broker, err := sendRequest[*kmsg.CreateACLsResponse](ctx, a.client, request)
+	response, broker, err := sendRequest[*kmsg.CreateACLsResponse](ctx, a.conn, request)
 	if err != nil {
 		return err
 	}
@@ -135,7 +135,7 @@ func (a *ACLs) sendDelete(ctx context.Context, acls []access.ACL) error {
 		request.Filters = append(request.Filters, aclFilter(acl))
 	}
 
-	response, broker, err := sendRequest[*kmsg.DeleteACLsResponse](ctx, a.client, request)
+	response, broker, err := sendRequest[*kmsg.DeleteACLsResponse](ctx, a.conn, request)
 	if err != nil {
 		return err
 	}

@@ -41,7 +41,7 @@ func TestACLs_DeleteReportsTheErrorOfASingleACL(t *testing.T) {
 		}},
 	}}})
 
-	err := NewACLs(client).Delete(t.Context(), access.NewSet(access.ACL{Operation: "read"}))
+	err := client.ACLs.Delete(t.Context(), access.NewSet(access.ACL{Operation: "read"}))
 	if !errors.Is(err, kerr.UnknownServerError) || !strings.Contains(err.Error(), "session expired") {
 		t.Errorf("got %v, want the broker's error", err)
 	}

@@ -17,19 +17,16 @@ import (
 // Authorizer reads the facts that, together with the ACLs, determine the effect of an ACL change.
 // It is safe for concurrent use.
 type Authorizer struct {
-	client                           *Client
+	conn                             *connection
 	operations                       once[[]string]
 	topics, groups, transactionalIDs once[[]string]
 }
-
-// NewAuthorizer returns an Authorizer. It does no I/O.
-func NewAuthorizer(client *Client) *Authorizer { return &Authorizer{client: client} }
 
 // ClusterOperations returns the caller's authorized operations on the cluster resource as of the first call, or nil if
 // the broker does not report them.
 func (a *Authorizer) ClusterOperations(ctx context.Context) ([]string, error) {
 	return a.operations.get(func() ([]string, error) {
-		authorized, reported, err := a.client.clusterOperations(ctx)
+		authorized, reported, err := a.conn.clusterOperations(ctx)
 		if err != nil || !reported {
 			return nil, err
 		}
@@ -47,7 +44,7 @@ func (a *Authorizer) ClusterOperations(ctx context.Context) ([]string, error) {
 // Default reads allow.everyone.if.no.acl.found from a broker.
 func (a *Authorizer) Default(ctx context.Context) (access.Default, error) {
 	const setting = "allow.everyone.if.no.acl.found"
-	brokers, err := a.client.liveBrokers(ctx)
+	brokers, err := a.conn.liveBrokers(ctx)
 	if err != nil || len(brokers) == 0 {
 		return access.DefaultUnknown, err
 	}
@@ -58,7 +55,7 @@ func (a *Authorizer) Default(ctx context.Context) (access.Default, error) {
 		ResourceName: strconv.FormatInt(brokers[0].ID, 10),
 		ConfigNames:  []string{setting},
 	}}
-	response, _, err := sendRequest[*kmsg.DescribeConfigsResponse](ctx, a.client, request)
+	response, _, err := sendRequest[*kmsg.DescribeConfigsResponse](ctx, a.conn, request)
 	if err != nil || len(response.Resources) != 1 || response.Resources[0].ErrorCode != 0 {
 		return access.DefaultUnknown, err
 	}
@@ -74,9 +71,9 @@ func (a *Authorizer) Default(ctx context.Context) (access.Default, error) {
 // ResourceNames returns the sorted names of the topics, groups or transactional IDs that the caller can see. The
 // result only refines warnings, so a failure yields a partial list instead of an error.
 func (a *Authorizer) ResourceNames(ctx context.Context, kind access.Type) []string {
-	ctx, cancel := a.client.withTimeout(ctx, a.client.config.RequestTimeout)
+	ctx, cancel := a.conn.withTimeout(ctx, a.conn.config.RequestTimeout)
 	defer cancel()
-	admin := kadm.NewClient(a.client.kgo)
+	admin := kadm.NewClient(a.conn.kgo)
 
 	var names []string
 	switch kind {

@@ -42,7 +42,7 @@ const (
 
 // Capabilities returns the cluster's capabilities. They are read once per process, with two requests in addition to the
 // snapshot. A failed request leaves its fields unknown; the only error is the caller's cancellation.
-func (c *Client) Capabilities(ctx context.Context) (Capabilities, error) {
+func (c *Cluster) Capabilities(ctx context.Context) (Capabilities, error) {
 	return c.capabilities.get(func() (Capabilities, error) {
 		value, err := c.readCapabilities(ctx)
 		if isCancelled(err) {
@@ -54,7 +54,7 @@ func (c *Client) Capabilities(ctx context.Context) (Capabilities, error) {
 
 // readCapabilities reads a broker's version and settings. Any error other than a cancellation comes with a usable,
 // partial result.
-func (c *Client) readCapabilities(ctx context.Context) (Capabilities, error) {
+func (c *Cluster) readCapabilities(ctx context.Context) (Capabilities, error) {
 	snapshot, err := c.Snapshot(ctx)
 	if err != nil {
 		return Capabilities{}, err
@@ -81,16 +81,16 @@ func (c *Client) readCapabilities(ctx context.Context) (Capabilities, error) {
 // brokerSettings reads the named broker settings, or all of them if no name is given. It returns an [*Error] if the
 // broker rejects the request, and nil if the cluster reports no broker settings. Only a broker itself can describe its
 // settings, and all brokers should agree, so an unresponsive one is skipped after one attempt.
-func (c *Client) brokerSettings(
+func (c *Cluster) brokerSettings(
 	ctx context.Context, snapshot *Snapshot, names ...string,
 ) (values map[string]string, err error) {
 	for i, broker := range snapshot.Brokers {
 		within, cancel := ctx, context.CancelFunc(func() {})
 		if i+1 < len(snapshot.Brokers) {
-			within, cancel = c.withTimeout(ctx, c.config.RequestTimeout/3)
+			within, cancel = c.conn.withTimeout(ctx, c.conn.config.RequestTimeout/3)
 		}
 
-		values, err = c.describeBroker(within, broker, names)
+		values, err = c.conn.describeBroker(within, broker, names)
 		cancel()
 		var unreachable *UnreachableError
 		if !errors.As(err, &unreachable) || ctx.Err() != nil {
@@ -101,7 +101,7 @@ func (c *Client) brokerSettings(
 	return values, err
 }
 
-func (c *Client) describeBroker(ctx context.Context, of Broker, names []string) (map[string]string, error) {
+func (c *connection) describeBroker(ctx context.Context, of Broker, names []string) (map[string]string, error) {
 	request := kmsg.NewPtrDescribeConfigsRequest()
 	resource := kmsg.NewDescribeConfigsRequestResource()
 	resource.ResourceType = kmsg.ConfigResourceTypeBroker
@@ -133,9 +133,9 @@ func (c *Client) describeBroker(ctx context.Context, of Broker, names []string) 
 
 // readVersion returns the capabilities that follow from a broker's ApiVersions response. If the request fails, the
 // version is the one that the declared topic settings imply.
-func (c *Client) readVersion(ctx context.Context, declared map[string]topicconfig.Type) (Capabilities, error) {
+func (c *Cluster) readVersion(ctx context.Context, declared map[string]topicconfig.Type) (Capabilities, error) {
 	floor := versionFromSettings(declared)
-	response, _, err := sendRequest[*kmsg.ApiVersionsResponse](ctx, c, kmsg.NewPtrApiVersionsRequest())
+	response, _, err := sendRequest[*kmsg.ApiVersionsResponse](ctx, c.conn, kmsg.NewPtrApiVersionsRequest())
 	if err != nil || response.ErrorCode != 0 {
 		return Capabilities{Version: floor}, err
 	}

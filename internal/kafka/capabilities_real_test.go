@@ -29,7 +29,7 @@ func TestRealCapabilities_ReportVersionAndTieredStorage(t *testing.T) {
 
 			real := kafkatest.StartReal(t, kafkatest.RealOptions{Version: release, Tiered: true})
 			client := over(t, 20*time.Second, nil, strings.Split(real.Bootstrap(), ",")...)
-			got, err := client.Capabilities(deadline(t, time.Minute))
+			got, err := client.Cluster.Capabilities(deadline(t, time.Minute))
 			if diff := cmp.Diff(want, got); diff != "" || err != nil {
 				t.Error(diff, err)
 			}

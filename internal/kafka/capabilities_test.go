@@ -38,7 +38,7 @@ func TestCapabilities_AreReadOnce(t *testing.T) {
 	var group sync.WaitGroup
 	for range 50 {
 		group.Go(func() {
-			got, err := client.Capabilities(deadline(t, 20*time.Second))
+			got, err := client.Cluster.Capabilities(deadline(t, 20*time.Second))
 			if diff := cmp.Diff(want, got); err != nil || diff != "" {
 				t.Error(err, diff)
 			}
@@ -58,7 +58,7 @@ func TestCapabilities_UnreportedValuesAreUnknown(t *testing.T) {
 		topicconfig.SupportUnknown: {Shown: tieredBroker, Permissions: noCluster},
 	} {
 		client := connect(t, kafkatest.StartFake(t, options), 10*time.Second)
-		got, err := client.Capabilities(deadline(t, 20*time.Second))
+		got, err := client.Cluster.Capabilities(deadline(t, 20*time.Second))
 		if err != nil || got.TieredStorage != want || got.TaskIntervalMs != 0 || got.Version.Major != 4 {
 			t.Errorf("%+v, %v", got, err)
 		}
@@ -94,7 +94,7 @@ func TestCapabilities_Version(t *testing.T) {
 		})
 
 		fake.CreateTopic(t, "a", 1, nil) // the declared settings come from existing topics
-		got, err := connect(t, fake, 10*time.Second).Capabilities(deadline(t, 20*time.Second))
+		got, err := connect(t, fake, 10*time.Second).Cluster.Capabilities(deadline(t, 20*time.Second))
 		if err != nil || got.Version.String() != c.want || got.ZooKeeper {
 			t.Errorf("got %+v, want %s: %v", got, c.want, err)
 		}

@@ -5,23 +5,13 @@ package kafka
 
 import (
 	"context"
-	"crypto/tls"
-	"fmt"
 	"log/slog"
 	"net"
-	"strings"
 	"time"
-
-	"github.com/twmb/franz-go/pkg/kgo"
-
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 )
 
 // DefaultRequestTimeout applies if no request timeout is configured.
 const DefaultRequestTimeout = 30 * time.Second
-
-// softwareName identifies the client to brokers (KIP-511).
-const softwareName = "terraform-provider-kafkastorage"
 
 // Config configures the connection to a cluster.
 type Config struct {
@@ -47,33 +37,18 @@ type Config struct {
 	Logger *slog.Logger
 }
 
-// Client is a client for one cluster. It is safe for concurrent use.
+// Client is a client for one cluster. Its parts share one connection and are safe for concurrent use.
 type Client struct {
-	config Config
-	tls    *tls.Config // nil for plaintext
-	kgo    *kgo.Client
-	log    *eventLog
+	Cluster     *Cluster
+	Topics      *Topics
+	Replicas    *Replicas
+	Usage       *Usage
+	Permissions *Permissions
+	ACLs        *ACLs
+	Authorizer  *Authorizer
+	Accounts    *Accounts
 
-	bootstrap bootstrap
-	seeds     seeds
-	failure   lastFailure
-	lost      lostResponses
-	throttles throttles
-	history
-	// validation is canceled when the controller mutation quota throttles a validate-only request.
-	validation     context.Context
-	stopValidation context.CancelFunc
-
-	snapshot      once[*Snapshot]
-	describesAll  once[bool]
-	seesPrefix    once[bool]
-	capabilities  once[Capabilities]
-	reassignments once[map[string][]Reassignment]
-	elsewhere     once[map[string]string]
-	disks         once[measurement.Disks]
-	deletesAny    once[bool]
-	groups        once[consumerGroups]
-	offsets       once[map[string][]measurement.Offsets]
+	conn *connection
 }
 
 // New returns a client, or an error if the configuration is invalid. It does not connect.
@@ -85,66 +60,31 @@ func New(config Config) (*Client, error) {
 		config.Logger = slog.New(slog.DiscardHandler)
 	}
 
-	client := &Client{
-		config: config, bootstrap: bootstrap{done: make(chan struct{})},
-		log: &eventLog{config.Logger, config.secrets()},
+	conn, err := newConnection(config)
+	if err != nil {
+		return nil, err
 	}
 
-	client.validation, client.stopValidation = context.WithCancel(context.Background())
-	if config.TLS != nil {
-		var err error
-		if client.tls, err = config.TLS.config(); err != nil {
-			return nil, fmt.Errorf("configuring TLS: %w", err)
-		}
-	}
+	cluster := &Cluster{conn: conn}
+	writer := newWriter(conn, cluster)
+	replicas := &Replicas{conn: conn, cluster: cluster, writer: writer}
+	permissions := &Permissions{conn: conn, cluster: cluster}
+	topics := &Topics{conn: conn, cluster: cluster, writer: writer, replicas: replicas, permissions: permissions}
 
-	options := []kgo.Opt{
-		kgo.SeedBrokers(config.Servers...),
-		kgo.ClientID(config.ClientID),
-		kgo.SoftwareNameAndVersion(softwareName, softwareVersion(config.Version)),
-		kgo.Dialer(client.dial),
-		// The library's minimum is 100 ms.
-		kgo.RequestTimeoutOverhead(max(100*time.Millisecond, config.RequestTimeout/6)),
-		// Load balancers may close a connection at any time.
-		kgo.AlwaysRetryEOF(),
-		kgo.DisableClientMetrics(),
-		kgo.WithHooks(&client.failure, &client.lost, &client.throttles, client.log),
-		kgo.WithLogger(client.log),
-	}
-
-	if config.SASL != nil {
-		mechanism, err := config.saslMechanism()
-		if err != nil {
-			return nil, fmt.Errorf("configuring SASL: %w", err)
-		}
-		options = append(options, kgo.SASL(mechanism))
-	}
-
-	var err error
-	if client.kgo, err = kgo.NewClient(options...); err != nil {
-		return nil, fmt.Errorf("configuring the Kafka client: %w", err)
-	}
-
-	return client, nil
+	return &Client{
+		Cluster:     cluster,
+		Topics:      topics,
+		Replicas:    replicas,
+		Usage:       &Usage{conn: conn, cluster: cluster},
+		Permissions: permissions,
+		ACLs:        &ACLs{conn: conn, writer: writer},
+		Authorizer:  &Authorizer{conn: conn},
+		Accounts:    &Accounts{conn: conn, writer: writer},
+		conn:        conn,
+	}, nil
 }
 
 // Close closes all connections.
 func (c *Client) Close() {
-	c.kgo.Close()
-}
-
-// softwareVersion sanitizes a version for brokers, which accept letters, digits, dots and dashes, with a letter or
-// digit at both ends (KIP-511).
-func softwareVersion(version string) string {
-	kept := strings.Map(func(r rune) rune {
-		if r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r == '.' || r == '-' {
-			return r
-		}
-		return '-'
-	}, version)
-	if kept = strings.Trim(kept, ".-"); kept == "" {
-		return "dev"
-	}
-
-	return kept
+	c.conn.kgo.Close()
 }

@@ -106,7 +106,7 @@ func (a *Accounts) Quotas(ctx context.Context, entity QuotaEntity) (ClientQuotas
 		request.Components = append(request.Components, filter)
 	}
 
-	response, broker, err := sendRequest[*kmsg.DescribeClientQuotasResponse](ctx, a.client, request)
+	response, broker, err := sendRequest[*kmsg.DescribeClientQuotasResponse](ctx, a.conn, request)
 	if err != nil {
 		return nil, err
 	}
@@ -139,7 +139,7 @@ func (a *Accounts) DeleteQuotas(ctx context.Context, keys []QuotaKey) error {
 func (a *Accounts) ValidateQuotas(ctx context.Context, set ClientQuotas, remove []QuotaKey) error {
 	request := quotaRequest(set, remove)
 	request.ValidateOnly = true
-	return a.client.validate(ctx, 1, func(ctx context.Context) error { return a.alterQuotas(ctx, request) })
+	return a.writer.validate(ctx, 1, func(ctx context.Context) error { return a.alterQuotas(ctx, request) })
 }
 
 func quotaRequest(set ClientQuotas, remove []QuotaKey) *kmsg.AlterClientQuotasRequest {
@@ -165,7 +165,7 @@ func (a *Accounts) alterQuotas(ctx context.Context, request *kmsg.AlterClientQuo
 		return nil
 	}
 
-	response, broker, err := sendRequest[*kmsg.AlterClientQuotasResponse](ctx, a.client, controllerRequest{request})
+	response, broker, err := sendRequest[*kmsg.AlterClientQuotasResponse](ctx, a.conn, controllerRequest{request})
 	if err != nil {
 		return err
 	}

@@ -61,7 +61,7 @@ func TestSnapshot_IsBatchedAndShared(t *testing.T) {
 	var group sync.WaitGroup
 	for range 50 {
 		group.Go(func() {
-			snapshot, err := client.Snapshot(ctx)
+			snapshot, err := client.Cluster.Snapshot(ctx)
 			if err != nil || len(snapshot.Topics) != topics {
 				t.Errorf("%v", err)
 			}
@@ -89,13 +89,13 @@ func TestSnapshot_DistinguishesOverridesFromDefaults(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "a", 4, map[string]string{"cleanup.policy": "compact"})
 	client := connect(t, fake, 10*time.Second)
-	snapshot, err := client.Snapshot(deadline(t, 20*time.Second))
+	snapshot, err := client.Cluster.Snapshot(deadline(t, 20*time.Second))
 	if err != nil {
 		t.Fatal(err)
 	}
 
 	topic := snapshot.Topics["a"]
-	reread, err := client.Reread(deadline(t, 20*time.Second), "a")
+	reread, err := client.Cluster.Reread(deadline(t, 20*time.Second), "a")
 	if diff := cmp.Diff(topic, reread); diff != "" || err != nil {
 		t.Errorf("%v (-snapshot +reread):\n%s", err, diff)
 	}
@@ -138,7 +138,7 @@ func TestSnapshot_UnreadableIsNotEmpty(t *testing.T) {
 	})
 
 	client := connect(t, fake, 10*time.Second)
-	snapshot, err := client.Snapshot(deadline(t, 20*time.Second))
+	snapshot, err := client.Cluster.Snapshot(deadline(t, 20*time.Second))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -162,7 +162,7 @@ func TestSnapshot_UnreadableIsNotEmpty(t *testing.T) {
 		t.Errorf("responding broker: %q", response.Broker)
 	}
 
-	if err := client.Lookup(deadline(t, 10*time.Second), "nobody"); !kafka.IsUnknownTopic(err) {
+	if err := client.Cluster.Lookup(deadline(t, 10*time.Second), "nobody"); !kafka.IsUnknownTopic(err) {
 		t.Errorf("a topic that does not exist: %v", err)
 	}
 }
@@ -176,7 +176,7 @@ func TestCreate_WaitsUntilTheTopicCanBeRead(t *testing.T) {
 		Request: "DescribeConfigs", Topic: "late", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2,
 	})
 
-	topic, err := client.Create(deadline(t, 20*time.Second), kafka.NewTopic{
+	topic, err := client.Topics.Create(deadline(t, 20*time.Second), kafka.NewTopic{
 		Name: "late", Partitions: 3, ReplicationFactor: -1,
 	})
 	if err != nil {
@@ -187,7 +187,7 @@ func TestCreate_WaitsUntilTheTopicCanBeRead(t *testing.T) {
 		t.Errorf("%+v", topic)
 	}
 
-	if err := client.Lookup(deadline(t, 10*time.Second), "late"); err != nil {
+	if err := client.Cluster.Lookup(deadline(t, 10*time.Second), "late"); err != nil {
 		t.Errorf("the create did not wait: %v", err)
 	}
 }
@@ -200,7 +200,7 @@ func TestChange_IsIncremental(t *testing.T) {
 	ctx := deadline(t, 20*time.Second)
 	change := set("retention.ms", "4")
 	change.Remove = []string{"segment.ms"}
-	if err := client.Change(ctx, "t", change); err != nil {
+	if err := client.Topics.Change(ctx, "t", change); err != nil {
 		t.Fatal(err)
 	}
 
@@ -208,12 +208,12 @@ func TestChange_IsIncremental(t *testing.T) {
 		t.Error(diff)
 	}
 
-	if err := client.SetPartitions(ctx, "t", 5); err != nil {
+	if err := client.Topics.SetPartitions(ctx, "t", 5); err != nil {
 		t.Fatal(err)
 	}
 
 	for range 2 { // the second time there is nothing to delete
-		if err := client.Delete(ctx, "t"); err != nil {
+		if err := client.Topics.Delete(ctx, "t"); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -222,7 +222,8 @@ func TestChange_IsIncremental(t *testing.T) {
 		t.Error("still there")
 	}
 
-	if err := client.Change(ctx, "t", topicconfig.Change{Remove: []string{"flush.ms"}}); !kafka.IsUnknownTopic(err) {
+	removal := topicconfig.Change{Remove: []string{"flush.ms"}}
+	if err := client.Topics.Change(ctx, "t", removal); !kafka.IsUnknownTopic(err) {
 		t.Errorf("a topic that is gone: %v", err)
 	}
 }

@@ -9,35 +9,39 @@ import (
 	"errors"
 	"fmt"
 	"sync"
-	"sync/atomic"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// history records the writes of this process.
-type history struct {
-	// wrote is set when the first write starts, which means that a plan is being applied.
-	wrote   atomic.Bool
+// Cluster reads topics and brokers. It holds the snapshot, and knows which topics this process has changed since, so
+// that it can recognize a broker that lags behind.
+type Cluster struct {
+	conn *connection
+
+	snapshot     once[*Snapshot]
+	capabilities once[Capabilities]
+	elsewhere    once[map[string]string] // topic name to a broker that lists it
+
 	deleted sync.Map // set of topic names
 	created sync.Map // topic name to topic ID
 	grown   sync.Map // topic name to partition count
 }
 
 // Snapshot returns the snapshot of the cluster, taking it on the first call.
-func (c *Client) Snapshot(ctx context.Context) (*Snapshot, error) {
+func (c *Cluster) Snapshot(ctx context.Context) (*Snapshot, error) {
 	return c.snapshot.get(func() (*Snapshot, error) { return c.Read(ctx) })
 }
 
 // cachedSnapshot returns the snapshot, or nil if none has been taken.
-func (c *Client) cachedSnapshot() *Snapshot {
+func (c *Cluster) cachedSnapshot() *Snapshot {
 	c.snapshot.mu.Lock()
 	defer c.snapshot.mu.Unlock()
 	return c.snapshot.value
 }
 
 // Exists reports whether a topic is in the snapshot, readable or not, and has not been deleted by this process.
-func (c *Client) Exists(name string) bool {
+func (c *Cluster) Exists(name string) bool {
 	snapshot := c.cachedSnapshot()
 	if _, deleted := c.deleted.Load(name); snapshot == nil || deleted {
 		return false
@@ -50,19 +54,19 @@ func (c *Client) Exists(name string) bool {
 
 // Lookup requests one topic by name. Unlike a listing of all topics, it distinguishes a missing topic
 // ([IsUnknownTopic]) from a hidden one ([IsAuthorization]).
-func (c *Client) Lookup(ctx context.Context, name string) error {
-	_, err := c.lookup(ctx, name)
+func (c *Cluster) Lookup(ctx context.Context, name string) error {
+	_, err := c.conn.lookup(ctx, name)
 	return err
 }
 
 // Reread reads a topic's current state, including this process's writes. Never derive planned values from it, because
 // Terraform requires them to match between plan and apply. For a missing topic, the error matches [IsUnknownTopic].
-func (c *Client) Reread(ctx context.Context, name string) (topic Topic, err error) {
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
+func (c *Cluster) Reread(ctx context.Context, name string) (topic Topic, err error) {
+	ctx, cancel := c.conn.withTimeout(ctx, c.conn.config.RequestTimeout)
 	defer cancel()
 
-	err = c.retry(ctx, func() error {
-		topic, err = c.lookup(ctx, name)
+	err = c.conn.retry(ctx, func() error {
+		topic, err = c.conn.lookup(ctx, name)
 		if id, ours := c.created.Load(name); ours && (IsUnknownTopic(err) || err == nil && id != "" && id != topic.ID) {
 			return retriable(cmp.Or(err, error(kerr.UnknownTopicOrPartition))) // this broker lags behind the creation
 		}
@@ -70,7 +74,7 @@ func (c *Client) Reread(ctx context.Context, name string) (topic Topic, err erro
 			return err
 		}
 
-		if topic.Entries, err = c.describeTopic(ctx, name); IsUnknownTopic(err) {
+		if topic.Entries, err = c.conn.describeTopic(ctx, name); IsUnknownTopic(err) {
 			return retriable(err) // the topic is in the metadata, so this broker lags
 		}
 		return err
@@ -84,8 +88,8 @@ func (c *Client) Reread(ctx context.Context, name string) (topic Topic, err erro
 
 // lookupComplete is like lookup, but fails if partitions that this process added are missing. Each request may go to a
 // different broker, so one complete response does not guarantee the next.
-func (c *Client) lookupComplete(ctx context.Context, name string) (Topic, error) {
-	topic, err := c.lookup(ctx, name)
+func (c *Cluster) lookupComplete(ctx context.Context, name string) (Topic, error) {
+	topic, err := c.conn.lookup(ctx, name)
 	grown, _ := c.grown.Load(name)
 	if partitions, _ := grown.(int64); err == nil && topic.Partitions < partitions {
 		err = errors.New("metadata does not show all partitions yet")
@@ -95,7 +99,7 @@ func (c *Client) lookupComplete(ctx context.Context, name string) (Topic, error)
 
 // BrokerWith returns the name of a broker that knows the topic, or "". A broker that is catching up omits topics, so
 // its response alone does not prove a deletion. Each broker is asked once per process.
-func (c *Client) BrokerWith(ctx context.Context, topic string) string {
+func (c *Cluster) BrokerWith(ctx context.Context, topic string) string {
 	found, _ := c.elsewhere.get(func() (map[string]string, error) {
 		found := map[string]string{}
 		for id, response := range c.metadataByBroker(ctx, nil) {
@@ -113,7 +117,7 @@ func (c *Client) BrokerWith(ctx context.Context, topic string) string {
 
 // metadataByBroker requests the given topics, or all topics if nil, from each broker of the snapshot. It omits brokers
 // that do not respond quickly.
-func (c *Client) metadataByBroker(
+func (c *Cluster) metadataByBroker(
 	ctx context.Context, topics []kmsg.MetadataRequestTopic,
 ) map[int64]*kmsg.MetadataResponse {
 	snapshot := c.cachedSnapshot()
@@ -121,7 +125,7 @@ func (c *Client) metadataByBroker(
 		return nil
 	}
 
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout/6)
+	ctx, cancel := c.conn.withTimeout(ctx, c.conn.config.RequestTimeout/6)
 	defer cancel()
 
 	var mu sync.Mutex
@@ -131,7 +135,7 @@ func (c *Client) metadataByBroker(
 		group.Go(func() {
 			request := kmsg.NewPtrMetadataRequest()
 			request.Topics, request.AllowAutoTopicCreation = topics, false
-			response, err := request.RequestWith(ctx, c.kgo.Broker(int(broker.ID)))
+			response, err := request.RequestWith(ctx, c.conn.kgo.Broker(int(broker.ID)))
 			if err != nil {
 				return
 			}

@@ -18,19 +18,19 @@ import (
 
 // Disks returns the contents of the brokers' log directories. They are read once per process, with one request to each
 // broker, which requires Describe on the cluster.
-func (c *Client) Disks(ctx context.Context) (measurement.Disks, error) {
-	snapshot, err := c.Snapshot(ctx)
+func (u *Usage) Disks(ctx context.Context) (measurement.Disks, error) {
+	snapshot, err := u.cluster.Snapshot(ctx)
 	if err != nil {
 		return measurement.Disks{}, err
 	}
-	return c.disks.get(func() (measurement.Disks, error) { return c.readDisks(ctx, snapshot) })
+	return u.disks.get(func() (measurement.Disks, error) { return u.readDisks(ctx, snapshot) })
 }
 
-func (c *Client) readDisks(ctx context.Context, snapshot *Snapshot) (measurement.Disks, error) {
+func (u *Usage) readDisks(ctx context.Context, snapshot *Snapshot) (measurement.Disks, error) {
 	const request = "DescribeLogDirs"
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout/3)
+	ctx, cancel := u.conn.withTimeout(ctx, u.conn.config.RequestTimeout/3)
 	defer cancel()
-	responses, err := kadm.NewClient(c.kgo).DescribeAllLogDirs(ctx, nil)
+	responses, err := kadm.NewClient(u.conn.kgo).DescribeAllLogDirs(ctx, nil)
 	var failed *kadm.ShardErrors
 	if errors.As(err, &failed) {
 		if err = failed.Errs[0].Err; !failed.AllFailed {
@@ -44,8 +44,8 @@ func (c *Client) readDisks(ctx context.Context, snapshot *Snapshot) (measurement
 	case err != nil && isUnsupported(err):
 		return measurement.Disks{}, &UnsupportedError{Request: request}
 	case err != nil:
-		return measurement.Disks{}, &UnreachableError{Request: request, Servers: c.config.Servers, Cause: err}
-	case c.isDenied(ctx, responses, snapshot):
+		return measurement.Disks{}, &UnreachableError{Request: request, Servers: u.conn.config.Servers, Cause: err}
+	case u.isDenied(ctx, responses, snapshot):
 		return measurement.Disks{}, newError(request, "", kerr.ClusterAuthorizationFailed.Code, nil, "the cluster")
 	}
 	return disksFrom(responses, snapshot), nil
@@ -53,12 +53,12 @@ func (c *Client) readDisks(ctx context.Context, snapshot *Snapshot) (measurement
 
 // isDenied recognizes how Kafka before 3.2 denies the request: no broker lists a directory, although it must have one
 // (KafkaApis.handleDescribeLogDirsRequest).
-func (c *Client) isDenied(ctx context.Context, responses kadm.DescribedAllLogDirs, snapshot *Snapshot) bool {
+func (u *Usage) isDenied(ctx context.Context, responses kadm.DescribedAllLogDirs, snapshot *Snapshot) bool {
 	if len(responses.Sorted()) > 0 {
 		return false
 	}
 
-	capabilities, err := c.Capabilities(ctx)
+	capabilities, err := u.cluster.Capabilities(ctx)
 	return len(snapshot.Topics) > 0 || err == nil && capabilities.Version.Before(3, 2)
 }
 

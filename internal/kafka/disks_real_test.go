@@ -91,7 +91,7 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 	}
 	defer client.Close()
 
-	disks, err := client.Disks(ctx)
+	disks, err := client.Usage.Disks(ctx)
 	if err != nil || len(disks.Brokers) != 3 || len(disks.Unresponsive) > 0 {
 		t.Fatalf("%+v, %v", disks.Brokers, err)
 	}
@@ -104,7 +104,7 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 
 	cluster := &plan.Cluster{Topics: states}
 	settings := storagelimit.Settings{CapacityBytes: stored, LimitPercent: 100, Accounting: storagelimit.Measured}
-	offsets := client.Offsets(ctx)
+	offsets := client.Usage.Offsets(ctx)
 	for _, change := range []struct{ before, after, verdict string }{
 		{"day", "half", "passes"},
 		{"day", "three", "rejected"},
@@ -204,12 +204,12 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 	}
 	defer client.Close()
 
-	disks, err := client.Disks(ctx)
+	disks, err := client.Usage.Disks(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	offsets := client.Offsets(ctx)
+	offsets := client.Usage.Offsets(ctx)
 	near := func(what string, got *int64, want float64) {
 		t.Helper()
 		if got == nil {

@@ -34,7 +34,7 @@ func TestRealClient_SurvivesAFrozenBroker(t *testing.T) {
 	clients := map[string]*kafka.Client{}
 	for i := range 12 {
 		client := over(t, 12*time.Second, nil, servers[frozen])
-		if _, err := client.Snapshot(deadline(t, time.Minute)); err != nil {
+		if _, err := client.Cluster.Snapshot(deadline(t, time.Minute)); err != nil {
 			t.Fatal(err)
 		}
 		clients[fmt.Sprintf("t%02d", i)] = client
@@ -48,7 +48,7 @@ func TestRealClient_SurvivesAFrozenBroker(t *testing.T) {
 	together(len(clients), func(name string) {
 		topic := asked(name)
 		topic.ReplicationFactor = 2
-		if _, err := clients[name].Create(deadline(t, time.Minute), topic); err != nil {
+		if _, err := clients[name].Topics.Create(deadline(t, time.Minute), topic); err != nil {
 			t.Log(err)
 			failed.Add(1)
 		}

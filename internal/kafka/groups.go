@@ -21,20 +21,21 @@ type consumerGroups struct {
 
 // Consumers returns the groups that have offsets for a topic or are consuming it. All groups are read once per process.
 // Failures only make the result incomplete.
-func (c *Client) Consumers(ctx context.Context, topic string) measurement.Consumers {
-	groups, _ := c.groups.get(func() (consumerGroups, error) { return c.readGroups(ctx), ctx.Err() })
+func (u *Usage) Consumers(ctx context.Context, topic string) measurement.Consumers {
+	groups, _ := u.groups.get(func() (consumerGroups, error) { return u.readGroups(ctx), ctx.Err() })
 	return measurement.Consumers{Groups: groups.byTopic[topic], Incomplete: groups.incomplete}
 }
 
-func (c *Client) readGroups(ctx context.Context) consumerGroups {
-	admin := kadm.NewClient(c.kgo)
-	listing, cancel := c.withTimeout(ctx, c.config.RequestTimeout/3)
+func (u *Usage) readGroups(ctx context.Context) consumerGroups {
+	admin := kadm.NewClient(u.conn.kgo)
+	listing, cancel := u.conn.withTimeout(ctx, u.conn.config.RequestTimeout/3)
 	defer cancel()
 	listed, err := admin.ListGroups(listing)
 	groups := consumerGroups{byTopic: map[string][]measurement.Group{}, incomplete: err != nil}
 	maps.DeleteFunc(listed, func(_ string, g kadm.ListedGroup) bool { return g.GroupType == "share" }) // no commits
 
-	ctx, cancel = c.withTimeout(ctx, c.config.RequestTimeout/3) // an unresponsive broker uses up the first deadline
+	// An unresponsive broker uses up the first deadline.
+	ctx, cancel = u.conn.withTimeout(ctx, u.conn.config.RequestTimeout/3)
 	defer cancel()
 	fetched := admin.FetchManyOffsets(ctx, listed.Groups()...)
 

@@ -39,7 +39,7 @@ func TestConsumers_DeniedGroupHidesOnlyItself(t *testing.T) {
 		Keys: []kmsg.Key{kmsg.OffsetFetch}, Group: "denied", Err: kerr.GroupAuthorizationFailed, Count: -1,
 	})
 
-	got := client.Consumers(ctx, "t")
+	got := client.Usage.Consumers(ctx, "t")
 	if !got.Incomplete || len(got.Groups) != 1 || got.Groups[0].Name != "readable" || got.Groups[0].Committed[0] != 7 {
 		t.Errorf("%+v", got)
 	}

@@ -27,7 +27,7 @@ func logged(t *testing.T, config kafka.Config) string {
 		t.Fatal(err)
 	}
 
-	_, _ = client.Snapshot(deadline(t, 10*time.Second))
+	_, _ = client.Cluster.Snapshot(deadline(t, 10*time.Second))
 	client.Close()
 	return text.String()
 }

@@ -19,13 +19,13 @@ import (
 
 // Offsets returns the offsets of all partitions, by topic. They are read once per process, with a few requests to each
 // broker. A topic is omitted if any of its offsets is missing.
-func (c *Client) Offsets(ctx context.Context) map[string][]measurement.Offsets {
-	snapshot, err := c.Snapshot(ctx)
+func (u *Usage) Offsets(ctx context.Context) map[string][]measurement.Offsets {
+	snapshot, err := u.cluster.Snapshot(ctx)
 	if err != nil {
 		return nil
 	}
 
-	offsets, _ := c.offsets.get(func() (map[string][]measurement.Offsets, error) {
+	offsets, _ := u.offsets.get(func() (map[string][]measurement.Offsets, error) {
 		var local, tiered []string
 		for name, topic := range snapshot.Topics {
 			if topic.Effective().IsTiered() {
@@ -36,18 +36,18 @@ func (c *Client) Offsets(ctx context.Context) map[string][]measurement.Offsets {
 		}
 
 		// A search by timestamp can fetch remote segments, which must not use up the time of the other topics.
-		offsets := c.readOffsets(ctx, measurement.RecentMs, false, local)
-		maps.Copy(offsets, c.readOffsets(ctx, measurement.RecentMs, true, tiered))
+		offsets := u.readOffsets(ctx, measurement.RecentMs, false, local)
+		maps.Copy(offsets, u.readOffsets(ctx, measurement.RecentMs, true, tiered))
 
-		c.kgo.PurgeTopicsFromClient(snapshot.TopicNames()...) // franz-go would keep 2 KiB of metadata for each
+		u.conn.kgo.PurgeTopicsFromClient(snapshot.TopicNames()...) // franz-go would keep 2 KiB of metadata for each
 		return offsets, ctx.Err()
 	})
 	return offsets
 }
 
 // OffsetsOf returns the offsets of one topic, by partition. Recent is the first record that is younger than ageMs.
-func (c *Client) OffsetsOf(ctx context.Context, topic string, ageMs int64, tiered bool) []measurement.Offsets {
-	return c.readOffsets(ctx, ageMs, tiered, []string{topic})[topic]
+func (u *Usage) OffsetsOf(ctx context.Context, topic string, ageMs int64, tiered bool) []measurement.Offsets {
+	return u.readOffsets(ctx, ageMs, tiered, []string{topic})[topic]
 }
 
 // offsetLists are the responses from which offsets are assembled. A failed request shows as missing partitions.
@@ -57,7 +57,7 @@ type offsetLists struct {
 	hasLocalStart, hasRemoteEnd               bool
 }
 
-func (c *Client) readOffsets(
+func (u *Usage) readOffsets(
 	ctx context.Context, ageMs int64, tiered bool, topics []string,
 ) map[string][]measurement.Offsets {
 	offsets := map[string][]measurement.Offsets{}
@@ -65,7 +65,7 @@ func (c *Client) readOffsets(
 		return offsets // kadm would list all topics
 	}
 
-	lists := c.listOffsets(ctx, ageMs, tiered, topics)
+	lists := u.listOffsets(ctx, ageMs, tiered, topics)
 	for topic, partitions := range lists.end {
 		for _, id := range slices.Sorted(maps.Keys(partitions)) {
 			partition, complete := lists.partition(topic, id)
@@ -79,16 +79,16 @@ func (c *Client) readOffsets(
 	return offsets
 }
 
-func (c *Client) listOffsets(ctx context.Context, ageMs int64, tiered bool, topics []string) offsetLists {
+func (u *Usage) listOffsets(ctx context.Context, ageMs int64, tiered bool, topics []string) offsetLists {
 	lists := offsetLists{nowMs: time.Now().UnixMilli(), hasLocalStart: tiered}
 	if tiered {
 		// Kafka before 3.9 (KIP-1005) takes the request for a search by timestamp, which fetches remote segments.
-		capabilities, err := c.Capabilities(ctx)
+		capabilities, err := u.cluster.Capabilities(ctx)
 		lists.hasRemoteEnd = err == nil && capabilities.Version.AtLeast(3, 9)
 	}
 
-	admin := kadm.NewClient(c.kgo)
-	first, cancel := c.withTimeout(ctx, c.config.RequestTimeout/3)
+	admin := kadm.NewClient(u.conn.kgo)
+	first, cancel := u.conn.withTimeout(ctx, u.conn.config.RequestTimeout/3)
 	defer cancel()
 
 	var requests sync.WaitGroup
@@ -104,7 +104,7 @@ func (c *Client) listOffsets(ctx context.Context, ageMs int64, tiered bool, topi
 
 	// Start offsets come last, or records that Kafka deletes meanwhile would look old and lower the rate. They get a
 	// new deadline, because one unresponsive leader uses up the first.
-	last, cancel := c.withTimeout(ctx, c.config.RequestTimeout/3)
+	last, cancel := u.conn.withTimeout(ctx, u.conn.config.RequestTimeout/3)
 	defer cancel()
 	lists.start, _ = admin.ListStartOffsets(last, topics...)
 	return lists

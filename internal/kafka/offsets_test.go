@@ -31,7 +31,7 @@ func TestOffsets_AreConsistentDuringDeletion(t *testing.T) {
 		return nil, nil, false
 	})
 
-	got := connect(t, fake, 30*time.Second).Offsets(ctx)["t"]
+	got := connect(t, fake, 30*time.Second).Usage.Offsets(ctx)["t"]
 	if len(got) != 1 || got[0].Start == 0 || got[0].Recent != got[0].Start {
 		t.Errorf("%+v", got)
 	}
@@ -56,7 +56,7 @@ func TestOffsets_UnresponsiveLeaderHidesOnlyItsTopics(t *testing.T) {
 		fake.Cluster.KeepControl()
 		return nil, nil, fake.Cluster.CurrentNode() == 0
 	})
-	if got := connect(t, fake, 6*time.Second).Offsets(ctx); len(got) != 1 || len(got["t"]) != 1 {
+	if got := connect(t, fake, 6*time.Second).Usage.Offsets(ctx); len(got) != 1 || len(got["t"]) != 1 {
 		t.Errorf("%+v", got)
 	}
 }

@@ -53,9 +53,17 @@ func operationsFrom(bits int32) AuthorizedOperations {
 	return 0
 }
 
+// Permissions reports what the provider's principal may do with topics.
+type Permissions struct {
+	conn    *connection
+	cluster *Cluster
+
+	describesAll, seesPrefix, deletesAny once[bool]
+}
+
 // MayWrite reports whether the principal is known to be allowed to modify a topic, which need not exist.
-func (c *Client) MayWrite(ctx context.Context, name string) bool {
-	topic, _ := c.lookup(ctx, name)
+func (p *Permissions) MayWrite(ctx context.Context, name string) bool {
+	topic, _ := p.conn.lookup(ctx, name)
 	return topic.AuthorizedOperations.allowWrites()
 }
 
@@ -67,14 +75,14 @@ const allClusterOperations AuthorizedOperations = 1<<kmsg.ACLOperationCreate | 1
 // MayDeleteAnyTopic reports whether the principal appears to have Delete on the cluster, which in KRaft overrides the
 // ACLs of topics (ControllerApis.handleDeleteTopics, Apache Kafka 4.4). Kafka does not report that operation, but an
 // ACL for All includes it and shows as every other one.
-func (c *Client) MayDeleteAnyTopic(ctx context.Context) bool {
-	allowed, _ := c.deletesAny.get(func() (bool, error) {
-		capabilities, err := c.Capabilities(ctx)
+func (p *Permissions) MayDeleteAnyTopic(ctx context.Context) bool {
+	allowed, _ := p.deletesAny.get(func() (bool, error) {
+		capabilities, err := p.cluster.Capabilities(ctx)
 		if err != nil || !capabilities.KRaft {
 			return false, err
 		}
 
-		authorized, reported, err := c.clusterOperations(ctx)
+		authorized, reported, err := p.conn.clusterOperations(ctx)
 		return reported && authorized&allClusterOperations == allClusterOperations, err
 	})
 
@@ -83,7 +91,7 @@ func (c *Client) MayDeleteAnyTopic(ctx context.Context) bool {
 
 // isReadOnly reports whether the principal can neither modify a visible topic nor create topics, as is typical of
 // plan-only credentials. It returns false if operations are not reported or no topic is visible.
-func (c *Client) isReadOnly(ctx context.Context, topics map[string]Topic) (bool, error) {
+func (c *Cluster) isReadOnly(ctx context.Context, topics map[string]Topic) (bool, error) {
 	if len(topics) == 0 {
 		return false, nil
 	}
@@ -95,12 +103,14 @@ func (c *Client) isReadOnly(ctx context.Context, topics map[string]Topic) (bool,
 	}
 
 	// This request comes last because most principals can modify some topic.
-	authorized, reported, err := c.clusterOperations(ctx)
+	authorized, reported, err := c.conn.clusterOperations(ctx)
 	return reported && !authorized.Grants(OperationCreate), err
 }
 
 // clusterOperations returns the principal's authorized operations on the cluster, and whether the broker reports them.
-func (c *Client) clusterOperations(ctx context.Context) (authorized AuthorizedOperations, reported bool, err error) {
+func (c *connection) clusterOperations(
+	ctx context.Context,
+) (authorized AuthorizedOperations, reported bool, err error) {
 	request := kmsg.NewPtrDescribeClusterRequest()
 	request.IncludeClusterAuthorizedOperations = true
 	cluster, _, err := sendRequest[*kmsg.DescribeClusterResponse](ctx, c, request)
@@ -119,9 +129,9 @@ func (c *Client) clusterOperations(ctx context.Context) (authorized AuthorizedOp
 }
 
 // clusterOperationsFromMetadata is for Kafka 2.3 to 2.7, which have no DescribeCluster request (KIP-430, KIP-700).
-func (c *Client) clusterOperationsFromMetadata(ctx context.Context) (authorized AuthorizedOperations, reported bool,
-	err error,
-) {
+func (c *connection) clusterOperationsFromMetadata(
+	ctx context.Context,
+) (authorized AuthorizedOperations, reported bool, err error) {
 	request := onlyBrokers()
 	request.IncludeClusterAuthorizedOperations = true
 	response, _, err := c.metadata(ctx, request)
@@ -135,10 +145,10 @@ func (c *Client) clusterOperationsFromMetadata(ctx context.Context) (authorized 
 // MayDescribeAll reports whether the principal may describe every topic with the prefix, which must be the same in all
 // calls. A topic listing silently omits unauthorized topics, so this requests a random name: Kafka reports it as
 // unknown only to principals that may describe it.
-func (c *Client) MayDescribeAll(ctx context.Context, prefix string) (bool, error) {
+func (p *Permissions) MayDescribeAll(ctx context.Context, prefix string) (bool, error) {
 	ask := func(prefix string) func() (bool, error) {
 		return func() (bool, error) {
-			err := c.mayDescribe(ctx, prefix+rand.Text())
+			err := p.mayDescribe(ctx, prefix+rand.Text())
 			if IsAuthorization(err) {
 				return false, nil
 			}
@@ -146,17 +156,17 @@ func (c *Client) MayDescribeAll(ctx context.Context, prefix string) (bool, error
 		}
 	}
 
-	all, err := c.describesAll.get(ask(""))
+	all, err := p.describesAll.get(ask(""))
 	if err != nil || all || prefix == "" {
 		return all, err
 	}
 
-	return c.seesPrefix.get(ask(prefix))
+	return p.seesPrefix.get(ask(prefix))
 }
 
 // mayDescribe returns nil if the principal may describe a topic, whether or not it exists.
-func (c *Client) mayDescribe(ctx context.Context, name string) error {
-	if err := c.Lookup(ctx, name); !IsUnknownTopic(err) {
+func (p *Permissions) mayDescribe(ctx context.Context, name string) error {
+	if err := p.cluster.Lookup(ctx, name); !IsUnknownTopic(err) {
 		return err
 	}
 	return nil

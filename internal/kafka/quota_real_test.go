@@ -34,7 +34,7 @@ func TestRealCreate_WaitsForTheMutationQuota(t *testing.T) {
 	}
 
 	client := over(t, timeout, nil, strings.Split(real.Bootstrap(), ",")...)
-	if _, err := client.Snapshot(deadline(t, time.Minute)); err != nil {
+	if _, err := client.Cluster.Snapshot(deadline(t, time.Minute)); err != nil {
 		t.Fatal(err)
 	}
 
@@ -43,7 +43,7 @@ func TestRealCreate_WaitsForTheMutationQuota(t *testing.T) {
 	together(10, func(name string) {
 		for i := range topics / 10 {
 			topic := kafka.NewTopic{Name: fmt.Sprint(name, "-", i), Partitions: 1, ReplicationFactor: 1}
-			if _, err := client.Create(ctx, topic); err != nil {
+			if _, err := client.Topics.Create(ctx, topic); err != nil {
 				t.Errorf("%s-%d: %v", name, i, err)
 			}
 		}
@@ -62,11 +62,12 @@ func TestRealCreate_WaitsForTheMutationQuota(t *testing.T) {
 
 	// A caller whose deadline is shorter than the throttle time gets the throttling error in time, and creates nothing.
 	start = time.Now()
-	_, err = client.Create(deadline(t, time.Second), kafka.NewTopic{Name: "late", Partitions: 50, ReplicationFactor: 1})
+	late := kafka.NewTopic{Name: "late", Partitions: 50, ReplicationFactor: 1}
+	_, err = client.Topics.Create(deadline(t, time.Second), late)
 	for err == nil { // the first request over the quota still succeeds
 		start = time.Now()
 		later := kafka.NewTopic{Name: "later", Partitions: 1, ReplicationFactor: 1}
-		_, err = client.Create(deadline(t, time.Second), later)
+		_, err = client.Topics.Create(deadline(t, time.Second), later)
 	}
 
 	if took := time.Since(start); !kafka.IsThrottled(err) || took > 3*time.Second {
@@ -77,7 +78,7 @@ func TestRealCreate_WaitsForTheMutationQuota(t *testing.T) {
 	plan := over(t, timeout, nil, strings.Split(real.Bootstrap(), ",")...)
 	together(10, func(name string) {
 		topic := kafka.NewTopic{Name: "plan-" + name, Partitions: 50, ReplicationFactor: 1}
-		if err := plan.ValidateCreate(deadline(t, time.Minute), topic); err != nil && !kafka.IsThrottled(err) {
+		if err := plan.Topics.ValidateCreate(deadline(t, time.Minute), topic); err != nil && !kafka.IsThrottled(err) {
 			t.Errorf("%s: %v", name, err)
 		}
 	})

@@ -24,6 +24,15 @@ const (
 // operation (QuorumController.java, Apache Kafka 4.4).
 const reassignBatch = 1000
 
+// Replicas changes replication factors and reads running reassignments.
+type Replicas struct {
+	conn    *connection
+	cluster *Cluster
+	writer  *writer
+
+	reassignments once[map[string][]Reassignment]
+}
+
 // Reassignment is a planned or running reassignment of one partition. Replicas are broker IDs.
 type Reassignment struct {
 	Partition int64
@@ -42,21 +51,20 @@ func (m Reassignment) String() string {
 //
 // It joins a running reassignment to the same factor, so an interrupted run can resume. Any other reassignment of the
 // topic causes a [*ReassigningError]. It returns a [*BrokersError] if there are too few brokers, and an
-// [*UnfinishedError]
-// if the wait ends first.
-func (c *Client) SetReplicationFactor(ctx context.Context, name string, factor int64) error {
-	brokers, err := c.brokersFor(ctx, name, factor)
+// [*UnfinishedError] if the wait ends first.
+func (r *Replicas) SetReplicationFactor(ctx context.Context, name string, factor int64) error {
+	brokers, err := r.brokersFor(ctx, name, factor)
 	if err != nil {
 		return err
 	}
 
 	// Right after a change some partitions show no replicas.
-	topic, err := c.awaitReplicas(ctx, name, func(replicas int) bool { return replicas > 0 })
+	topic, err := r.awaitReplicas(ctx, name, func(replicas int) bool { return replicas > 0 })
 	if err != nil {
 		return err
 	}
 
-	reassigning, err := c.listReassignments(ctx)
+	reassigning, err := r.listReassignments(ctx)
 	if err != nil {
 		return err
 	}
@@ -80,7 +88,9 @@ func (c *Client) SetReplicationFactor(ctx context.Context, name string, factor i
 
 	reassignments := newReassignments(topic.Assignments, brokers, int(factor))
 	for batch := range slices.Chunk(reassignments, reassignBatch) {
-		err := c.write(ctx, factor, func(ctx context.Context) error { return c.sendReassignments(ctx, name, batch) })
+		err := r.writer.write(ctx, factor, func(ctx context.Context) error {
+			return r.sendReassignments(ctx, name, batch)
+		})
 		if err != nil {
 			return err
 		}
@@ -90,7 +100,7 @@ func (c *Client) SetReplicationFactor(ctx context.Context, name string, factor i
 		return nil
 	}
 
-	return c.awaitReassignments(ctx, name, factor, append(reassignments, reassigning[name]...))
+	return r.awaitReassignments(ctx, name, factor, append(reassignments, reassigning[name]...))
 }
 
 // newReassignments returns the reassignments that bring a topic to a replication factor.
@@ -116,18 +126,18 @@ func without(list, other []int64) []int64 {
 
 // brokersFor returns the live brokers. If the factor requires brokers that are in the snapshot but now missing, it
 // waits up to the request timeout for them to restart.
-func (c *Client) brokersFor(ctx context.Context, name string, factor int64) (brokers []Broker, err error) {
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
+func (r *Replicas) brokersFor(ctx context.Context, name string, factor int64) (brokers []Broker, err error) {
+	ctx, cancel := r.conn.withTimeout(ctx, r.conn.config.RequestTimeout)
 	defer cancel()
 
-	err = c.retry(ctx, func() error {
-		if brokers, err = c.liveBrokers(ctx); err != nil {
+	err = r.conn.retry(ctx, func() error {
+		if brokers, err = r.conn.liveBrokers(ctx); err != nil {
 			return retriableUnlessPermanent(err)
 		}
 
 		if live := int64(len(brokers)); live < factor {
 			missing := &BrokersError{Topic: name, Wanted: factor, Brokers: live}
-			if c.hadBrokers(factor) {
+			if r.writer.hadBrokers(factor) {
 				return retriable(missing)
 			}
 			return missing
@@ -140,14 +150,14 @@ func (c *Client) brokersFor(ctx context.Context, name string, factor int64) (bro
 
 // awaitReplicas waits until every partition's replica count satisfies a condition. Brokers lag only briefly behind the
 // controller, so the limit is the request timeout.
-func (c *Client) awaitReplicas(
+func (r *Replicas) awaitReplicas(
 	ctx context.Context, name string, accept func(replicas int) bool,
 ) (topic Topic, err error) {
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
+	ctx, cancel := r.conn.withTimeout(ctx, r.conn.config.RequestTimeout)
 	defer cancel()
 
-	err = c.retry(ctx, func() error {
-		if topic, err = c.lookupComplete(ctx, name); err != nil {
+	err = r.conn.retry(ctx, func() error {
+		if topic, err = r.cluster.lookupComplete(ctx, name); err != nil {
 			return retriableUnlessPermanent(err)
 		}
 
@@ -165,9 +175,9 @@ func (c *Client) awaitReplicas(
 
 // awaitReassignments waits until the topic's reassignments finish, and then elects the preferred leaders. last lists
 // the reassignments that are running at the start.
-func (c *Client) awaitReassignments(ctx context.Context, name string, factor int64, last []Reassignment) error {
-	err := c.retry(ctx, func() error {
-		reassigning, err := c.listReassignments(ctx)
+func (r *Replicas) awaitReassignments(ctx context.Context, name string, factor int64, last []Reassignment) error {
+	err := r.conn.retry(ctx, func() error {
+		reassigning, err := r.listReassignments(ctx)
 		if err != nil {
 			return retriableUnlessPermanent(err)
 		}
@@ -180,20 +190,20 @@ func (c *Client) awaitReassignments(ctx context.Context, name string, factor int
 
 	var topic Topic
 	if err == nil { // if the count stays wrong now, someone has canceled the reassignment
-		topic, err = c.awaitReplicas(ctx, name, func(replicas int) bool { return int64(replicas) == factor })
+		topic, err = r.awaitReplicas(ctx, name, func(replicas int) bool { return int64(replicas) == factor })
 	}
 	if err != nil {
 		return &UnfinishedError{Topic: name, Reassignments: last, Cause: err}
 	}
 
-	c.electPreferred(ctx, topic)
+	r.electPreferred(ctx, topic)
 	return nil
 }
 
 // sendReassignments starts reassignments. It is idempotent.
-func (c *Client) sendReassignments(ctx context.Context, name string, reassignments []Reassignment) error {
+func (r *Replicas) sendReassignments(ctx context.Context, name string, reassignments []Reassignment) error {
 	request := kmsg.NewPtrAlterPartitionAssignmentsRequest()
-	request.TimeoutMillis = c.timeoutMillis()
+	request.TimeoutMillis = r.conn.timeoutMillis()
 	topic := kmsg.NewAlterPartitionAssignmentsRequestTopic()
 	topic.Topic = name
 	for _, reassignment := range reassignments {
@@ -206,7 +216,7 @@ func (c *Client) sendReassignments(ctx context.Context, name string, reassignmen
 	}
 
 	request.Topics = append(request.Topics, topic)
-	response, broker, err := sendRequest[*kmsg.AlterPartitionAssignmentsResponse](ctx, c, request)
+	response, broker, err := sendRequest[*kmsg.AlterPartitionAssignmentsResponse](ctx, r.conn, request)
 	if err == nil {
 		err = newError(alterReassignments, name, response.ErrorCode, response.ErrorMessage, broker)
 	}
@@ -227,10 +237,10 @@ func (c *Client) sendReassignments(ctx context.Context, name string, reassignmen
 }
 
 // listReassignments returns all running reassignments, by topic.
-func (c *Client) listReassignments(ctx context.Context) (map[string][]Reassignment, error) {
+func (r *Replicas) listReassignments(ctx context.Context) (map[string][]Reassignment, error) {
 	request := kmsg.NewPtrListPartitionReassignmentsRequest()
-	request.TimeoutMillis = c.timeoutMillis()
-	response, broker, err := sendRequest[*kmsg.ListPartitionReassignmentsResponse](ctx, c, request)
+	request.TimeoutMillis = r.conn.timeoutMillis()
+	response, broker, err := sendRequest[*kmsg.ListPartitionReassignmentsResponse](ctx, r.conn, request)
 	if err == nil {
 		err = newError(listReassignments, "", response.ErrorCode, response.ErrorMessage, broker)
 	}
@@ -256,13 +266,13 @@ func (c *Client) listReassignments(ctx context.Context) (map[string][]Reassignme
 }
 
 // Reassignments returns the reassignments that were running at the first call, by topic.
-func (c *Client) Reassignments(ctx context.Context) (map[string][]Reassignment, error) {
-	return c.reassignments.get(func() (map[string][]Reassignment, error) { return c.listReassignments(ctx) })
+func (r *Replicas) Reassignments(ctx context.Context) (map[string][]Reassignment, error) {
+	return r.reassignments.get(func() (map[string][]Reassignment, error) { return r.listReassignments(ctx) })
 }
 
 // electPreferred triggers a preferred leader election. Errors are ignored because Kafka does the same within minutes.
-func (c *Client) electPreferred(ctx context.Context, topic Topic) {
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
+func (r *Replicas) electPreferred(ctx context.Context, topic Topic) {
+	ctx, cancel := r.conn.withTimeout(ctx, r.conn.config.RequestTimeout)
 	defer cancel()
 
 	partitions := kadm.TopicsSet{}
@@ -270,7 +280,7 @@ func (c *Client) electPreferred(ctx context.Context, topic Topic) {
 		partitions.Add(topic.Name, int32(partition.Partition))
 	}
 
-	_, _ = kadm.NewClient(c.kgo).ElectLeaders(ctx, kadm.ElectPreferredReplica, partitions)
+	_, _ = kadm.NewClient(r.conn.kgo).ElectLeaders(ctx, kadm.ElectPreferredReplica, partitions)
 }
 
 // ReassigningError means that a running reassignment conflicts with the requested change.
@@ -317,7 +327,7 @@ func describeReassignments(reassignments []Reassignment) string {
 	return strings.Join(texts, "; ")
 }
 
-// ValidateReplicas checks the permission for [Client.SetReplicationFactor] by sending an empty reassignment.
-func (c *Client) ValidateReplicas(ctx context.Context, name string) error {
-	return c.validate(ctx, 1, func(ctx context.Context) error { return c.sendReassignments(ctx, name, nil) })
+// ValidateReplicas checks the permission for [Replicas.SetReplicationFactor] by sending an empty reassignment.
+func (r *Replicas) ValidateReplicas(ctx context.Context, name string) error {
+	return r.writer.validate(ctx, 1, func(ctx context.Context) error { return r.sendReassignments(ctx, name, nil) })
 }

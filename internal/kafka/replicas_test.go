@@ -46,7 +46,7 @@ func TestSetReplicationFactor_ReassignsAndWaits(t *testing.T) {
 	} {
 		fake.ForgetRequests()
 		before := replicas(reassignments)
-		if err := client.SetReplicationFactor(ctx, "t", step.factor); err != nil {
+		if err := client.Replicas.SetReplicationFactor(ctx, "t", step.factor); err != nil {
 			t.Fatal(err)
 		}
 
@@ -59,7 +59,8 @@ func TestSetReplicationFactor_ReassignsAndWaits(t *testing.T) {
 	}
 
 	var few *kafka.BrokersError
-	if err := client.SetReplicationFactor(ctx, "t", 4); !errors.As(err, &few) || few.Wanted != 4 || few.Brokers != 3 {
+	err := client.Replicas.SetReplicationFactor(ctx, "t", 4)
+	if !errors.As(err, &few) || few.Wanted != 4 || few.Brokers != 3 {
 		t.Errorf("more replicas than brokers: %v", err)
 	}
 }
@@ -68,13 +69,14 @@ func TestSetReplicationFactor_ReassignsAndWaits(t *testing.T) {
 func TestSetReplicationFactor_IncludesPartitionsJustAdded(t *testing.T) {
 	fake, reassignments := movable(t)
 	client, ctx := connect(t, fake, 10*time.Second), deadline(t, 30*time.Second)
-	if err := client.SetPartitions(ctx, "t", 3); err != nil {
+	if err := client.Topics.SetPartitions(ctx, "t", 3); err != nil {
 		t.Fatal(err)
 	}
 
 	reassignments.Place("t", 2, 2)
 	reassignments.Lag(2)
-	if err := client.SetReplicationFactor(ctx, "t", 2); err != nil || len(reassignments.Replicas("t", 2)) != 2 {
+	err := client.Replicas.SetReplicationFactor(ctx, "t", 2)
+	if err != nil || len(reassignments.Replicas("t", 2)) != 2 {
 		t.Errorf("replicas %v: %v", reassignments.Replicas("t", 2), err)
 	}
 }
@@ -86,7 +88,7 @@ func TestSetReplicationFactor_JoinsOnlyMatchingReassignment(t *testing.T) {
 	client := connect(t, fake, 10*time.Second)
 	ctx := deadline(t, 30*time.Second)
 	reassignments.Begin("t", 0, 2, 1) // old and new replicas add up to three until it finishes
-	if err := client.SetReplicationFactor(ctx, "t", 2); err != nil {
+	if err := client.Replicas.SetReplicationFactor(ctx, "t", 2); err != nil {
 		t.Fatal(err)
 	}
 
@@ -97,7 +99,7 @@ func TestSetReplicationFactor_JoinsOnlyMatchingReassignment(t *testing.T) {
 	reassignments.Last(-1)
 	reassignments.Begin("t", 1, 0, 2)
 	fake.ForgetRequests()
-	err := client.SetReplicationFactor(ctx, "t", 3)
+	err := client.Replicas.SetReplicationFactor(ctx, "t", 3)
 	var reassigning *kafka.ReassigningError
 	if !errors.As(err, &reassigning) || len(reassigning.Reassignments) != 1 {
 		t.Fatalf("%v", err)
@@ -126,7 +128,7 @@ func TestSetReplicationFactor_ReportsUnfinishedReassignment(t *testing.T) {
 	} {
 		fake, reassignments := movable(t)
 		prepare(reassignments)
-		err := connect(t, fake, 2*time.Second).SetReplicationFactor(deadline(t, 3*time.Second), "t", 2)
+		err := connect(t, fake, 2*time.Second).Replicas.SetReplicationFactor(deadline(t, 3*time.Second), "t", 2)
 		var unfinished *kafka.UnfinishedError
 		if !errors.As(err, &unfinished) || (len(unfinished.Reassignments) > 0) != (name == "deadline") {
 			t.Errorf("%s: %v", name, err)

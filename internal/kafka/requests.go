@@ -14,9 +14,9 @@ import (
 )
 
 // sendRequest sends a request and returns the typed response and the name of the responding broker.
-func sendRequest[Response kmsg.Response](ctx context.Context, c *Client, request kmsg.Request) (Response, string,
-	error,
-) {
+func sendRequest[Response kmsg.Response](
+	ctx context.Context, c *connection, request kmsg.Request,
+) (Response, string, error) {
 	var none Response
 	result, broker, err := c.send(ctx, request)
 	if err != nil {
@@ -38,12 +38,12 @@ func unexpectedResponse(request kmsg.Request) error {
 
 // timeoutMillis is the broker-side timeout of a write. It is shorter than one attempt, so that the broker's error
 // arrives before the client gives up.
-func (c *Client) timeoutMillis() int32 {
+func (c *connection) timeoutMillis() int32 {
 	return int32(max(1, c.config.RequestTimeout.Milliseconds()/6))
 }
 
 // sendCreate sends CreateTopics for one topic, and returns the topic as the response describes it (KIP-525).
-func (c *Client) sendCreate(ctx context.Context, spec NewTopic, validateOnly bool) (Topic, error) {
+func (c *connection) sendCreate(ctx context.Context, spec NewTopic, validateOnly bool) (Topic, error) {
 	request := kmsg.NewPtrCreateTopicsRequest()
 	request.TimeoutMillis, request.ValidateOnly = c.timeoutMillis(), validateOnly
 	topic := kmsg.NewCreateTopicsRequestTopic()
@@ -81,7 +81,7 @@ func (c *Client) sendCreate(ctx context.Context, spec NewTopic, validateOnly boo
 }
 
 // sendPartitions sends CreatePartitions for one topic.
-func (c *Client) sendPartitions(ctx context.Context, name string, total int64, validateOnly bool) error {
+func (c *connection) sendPartitions(ctx context.Context, name string, total int64, validateOnly bool) error {
 	request := kmsg.NewPtrCreatePartitionsRequest()
 	request.TimeoutMillis, request.ValidateOnly = c.timeoutMillis(), validateOnly
 	topic := kmsg.NewCreatePartitionsRequestTopic()
@@ -99,7 +99,7 @@ func (c *Client) sendPartitions(ctx context.Context, name string, total int64, v
 }
 
 // sendChange sends IncrementalAlterConfigs (KIP-339) for one topic.
-func (c *Client) sendChange(ctx context.Context, name string, change topicconfig.Change, validateOnly bool) error {
+func (c *connection) sendChange(ctx context.Context, name string, change topicconfig.Change, validateOnly bool) error {
 	request := kmsg.NewPtrIncrementalAlterConfigsRequest()
 	request.ValidateOnly = validateOnly
 	resource := kmsg.NewIncrementalAlterConfigsRequestResource()
@@ -137,7 +137,7 @@ func alterations(change topicconfig.Change) []kmsg.IncrementalAlterConfigsReques
 }
 
 // sendDelete sends DeleteTopics for one topic.
-func (c *Client) sendDelete(ctx context.Context, name string) error {
+func (c *connection) sendDelete(ctx context.Context, name string) error {
 	request := kmsg.NewPtrDeleteTopicsRequest()
 	request.TimeoutMillis = c.timeoutMillis()
 	request.TopicNames = []string{name}
@@ -156,7 +156,7 @@ func (c *Client) sendDelete(ctx context.Context, name string) error {
 }
 
 // lookup reads a topic's current metadata.
-func (c *Client) lookup(ctx context.Context, name string) (Topic, error) {
+func (c *connection) lookup(ctx context.Context, name string) (Topic, error) {
 	request := kmsg.NewPtrMetadataRequest()
 	request.IncludeTopicAuthorizedOperations = true
 	topic := kmsg.NewMetadataRequestTopic()
@@ -174,7 +174,7 @@ func (c *Client) lookup(ctx context.Context, name string) (Topic, error) {
 }
 
 // describeTopic reads a topic's current settings.
-func (c *Client) describeTopic(ctx context.Context, name string) (map[string]Entry, error) {
+func (c *connection) describeTopic(ctx context.Context, name string) (map[string]Entry, error) {
 	described, err := c.describe(ctx, []string{name})
 	if err == nil {
 		err = described.failed[name]
@@ -184,13 +184,15 @@ func (c *Client) describeTopic(ctx context.Context, name string) (map[string]Ent
 
 // metadata sends a metadata request without automatic topic creation. It bypasses the client library's cache, because
 // the response must reflect the last write.
-func (c *Client) metadata(ctx context.Context, request *kmsg.MetadataRequest) (*kmsg.MetadataResponse, string, error) {
+func (c *connection) metadata(
+	ctx context.Context, request *kmsg.MetadataRequest,
+) (*kmsg.MetadataResponse, string, error) {
 	request.AllowAutoTopicCreation = false
 	return sendRequest[*kmsg.MetadataResponse](ctx, c, request)
 }
 
 // liveBrokers reads the current brokers.
-func (c *Client) liveBrokers(ctx context.Context) ([]Broker, error) {
+func (c *connection) liveBrokers(ctx context.Context) ([]Broker, error) {
 	response, _, err := c.metadata(ctx, onlyBrokers())
 	if err != nil {
 		return nil, err
@@ -206,7 +208,7 @@ type described struct {
 
 // describe reads the settings of several topics in one request. Errors of single topics are returned in failed. A topic
 // that the response omits also counts as failed, never as having no settings.
-func (c *Client) describe(ctx context.Context, names []string) (described, error) {
+func (c *connection) describe(ctx context.Context, names []string) (described, error) {
 	request := kmsg.NewPtrDescribeConfigsRequest()
 	for _, name := range names {
 		resource := kmsg.NewDescribeConfigsRequestResource()

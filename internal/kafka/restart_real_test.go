@@ -22,7 +22,7 @@ func TestRealClient_SurvivesARollingRestart(t *testing.T) {
 	cluster := kafkatest.StartSeparate(t, kafkatest.RealOptions{Nodes: 3})
 	cluster.AwaitHealthy(t.Context(), t)
 	client := over(t, 30*time.Second, nil, strings.Split(cluster.Bootstrap(), ",")...)
-	if _, err := client.Snapshot(deadline(t, time.Minute)); err != nil {
+	if _, err := client.Cluster.Snapshot(deadline(t, time.Minute)); err != nil {
 		t.Fatal(err)
 	}
 
@@ -47,14 +47,14 @@ func TestRealClient_SurvivesARollingRestart(t *testing.T) {
 	life := func(ctx context.Context, name string) error {
 		topic := asked(name)
 		topic.ReplicationFactor = 2
-		if _, err := client.Create(ctx, topic); err != nil {
+		if _, err := client.Topics.Create(ctx, topic); err != nil {
 			return err
 		}
 
-		if err := client.Change(ctx, name, set("segment.ms", "9000")); err != nil {
+		if err := client.Topics.Change(ctx, name, set("segment.ms", "9000")); err != nil {
 			return err
 		}
-		return client.Delete(ctx, name)
+		return client.Topics.Delete(ctx, name)
 	}
 
 	rounds := 0

@@ -40,7 +40,7 @@ func (a *Accounts) Credentials(ctx context.Context, user string) (map[Credential
 		request.Users = []kmsg.DescribeUserSCRAMCredentialsRequestUser{{Name: user}}
 	}
 
-	response, broker, err := sendRequest[*kmsg.DescribeUserSCRAMCredentialsResponse](ctx, a.client, request)
+	response, broker, err := sendRequest[*kmsg.DescribeUserSCRAMCredentialsResponse](ctx, a.conn, request)
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +101,7 @@ func (a *Accounts) DeleteCredential(ctx context.Context, credential Credential) 
 // alterCredential sends a single change: Kafka rejects a request that names a user twice (ScramControlManager, 4.4).
 func (a *Accounts) alterCredential(ctx context.Context, request *kmsg.AlterUserSCRAMCredentialsRequest) error {
 	return a.write(ctx, func(ctx context.Context) error {
-		response, broker, err := sendRequest[*kmsg.AlterUserSCRAMCredentialsResponse](ctx, a.client, request)
+		response, broker, err := sendRequest[*kmsg.AlterUserSCRAMCredentialsResponse](ctx, a.conn, request)
 		if err != nil {
 			return err
 		}

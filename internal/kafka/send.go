@@ -30,7 +30,7 @@ type bootstrap struct {
 
 // runBootstrap finds a responsive bootstrap server, waiting for a cluster that is still starting. It leaves a tenth of
 // the request timeout for reporting a failure.
-func (c *Client) runBootstrap() {
+func (c *connection) runBootstrap() {
 	defer close(c.bootstrap.done)
 
 	ctx, cancel := context.WithTimeout(c.kgo.Context(), c.config.RequestTimeout/10*9)
@@ -50,14 +50,14 @@ func (c *Client) runBootstrap() {
 }
 
 // retriesExhausted reports whether the retry period for a failure is over.
-func (c *Client) retriesExhausted(failed *ConnectError, began time.Time) bool {
+func (c *connection) retriesExhausted(failed *ConnectError, began time.Time) bool {
 	return time.Since(began) >= c.config.RequestTimeout/100*time.Duration(failed.retryPercent)
 }
 
 // raceSeeds contacts all bootstrap servers concurrently and keeps the first that responds. The client library would try
 // them in turn and keep returning to one that hangs. If all fail, it returns a permanent failure if there is one, or
 // else the failure with the longest retry period.
-func (c *Client) raceSeeds(ctx context.Context) *ConnectError {
+func (c *connection) raceSeeds(ctx context.Context) *ConnectError {
 	ctx, cancel := context.WithTimeout(ctx, c.config.RequestTimeout/2)
 	defer cancel()
 
@@ -83,7 +83,7 @@ func (c *Client) raceSeeds(ctx context.Context) *ConnectError {
 			return nil
 		}
 
-		failed := c.connectError(response.server, response.err)
+		failed := c.dialer.connectError(response.server, response.err)
 		if worst == nil || failed.retryPercent == 0 ||
 			worst.retryPercent > 0 && failed.retryPercent > worst.retryPercent {
 			worst = failed
@@ -101,7 +101,7 @@ func onlyBrokers() *kmsg.MetadataRequest {
 }
 
 // awaitBootstrap starts the initial connection if necessary and waits for it.
-func (c *Client) awaitBootstrap(ctx context.Context) error {
+func (c *connection) awaitBootstrap(ctx context.Context) error {
 	c.bootstrap.once.Do(func() { go c.runBootstrap() })
 	select {
 	case <-c.bootstrap.done:
@@ -113,7 +113,7 @@ func (c *Client) awaitBootstrap(ctx context.Context) error {
 
 // send sends a request and returns the response and the name of the responding broker. Each attempt gets at most a
 // third of the request timeout, which leaves time to fail over.
-func (c *Client) send(ctx context.Context, request kmsg.Request) (kmsg.Response, string, error) {
+func (c *connection) send(ctx context.Context, request kmsg.Request) (kmsg.Response, string, error) {
 	name := kmsg.NameForKey(request.Key())
 	if err := c.awaitBootstrap(ctx); err != nil {
 		if ctx.Err() != nil {
@@ -142,13 +142,15 @@ func (c *Client) send(ctx context.Context, request kmsg.Request) (kmsg.Response,
 		}
 
 		c.lost.note()
-		failed := &UnreachableError{Request: name, Servers: c.config.Servers, Cause: c.explain(shard.Meta, shard.Err)}
+		cause := c.dialer.explain(shard.Meta, shard.Err)
+		failed := &UnreachableError{Request: name, Servers: c.config.Servers, Cause: cause}
 		if shard.Meta.Host != "" {
 			failed.Broker = brokerName(shard.Meta)
 		}
 
 		var connect *ConnectError // until a broker has been reached, give up as early as when bootstrapping
-		exhausted := !c.failure.reached.Load() && errors.As(failed, &connect) && c.retriesExhausted(connect, began)
+		reached := c.dialer.failure.reached.Load()
+		exhausted := !reached && errors.As(failed, &connect) && c.retriesExhausted(connect, began)
 		if exhausted || isFinalFailure(failed) {
 			return failed
 		}
@@ -167,7 +169,7 @@ type seeds struct {
 
 // refreshSeeds replaces the seed brokers with the live brokers. That cancels requests to the old seeds, so it is done
 // only if the list has changed.
-func (c *Client) refreshSeeds(ctx context.Context) {
+func (c *connection) refreshSeeds(ctx context.Context) {
 	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout/6)
 	defer cancel()
 
@@ -215,7 +217,7 @@ func (t *throttles) wait(ctx context.Context) bool {
 }
 
 // withTimeout returns a context with the timeout, extended by the remaining throttle time.
-func (c *Client) withTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
+func (c *connection) withTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
 	return context.WithTimeout(ctx, timeout+max(0, time.Until(time.UnixMilli(c.throttles.until.Load()))))
 }
 
@@ -252,7 +254,7 @@ type retriableError struct{ error }
 
 func (e retriableError) Unwrap() error { return e.error }
 
-// retriable marks an error as retriable for [Client.retry].
+// retriable marks an error as retriable for [connection.retry].
 func retriable(err error) error { return retriableError{err} }
 
 // gaveUpError wraps the last error and the context's error. It prints only the former, which is more informative.
@@ -271,7 +273,7 @@ func retriableUnlessPermanent(err error) error {
 }
 
 // retry calls try with exponential backoff until it returns nil or an error not marked as retriable, or ctx ends.
-func (c *Client) retry(ctx context.Context, try func() error) error {
+func (c *connection) retry(ctx context.Context, try func() error) error {
 	for pause := firstPause; ; pause = min(2*pause, longestPause) {
 		err := try()
 		var marked retriableError

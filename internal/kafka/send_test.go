@@ -52,7 +52,7 @@ func TestClient_WaitsForStartingCluster(t *testing.T) {
 	}, strings.Split(fake.Bootstrap(), ",")...)
 	ctx := deadline(t, 40*time.Second)
 	together(20, func(name string) {
-		if err := client.Lookup(ctx, name); !kafka.IsUnknownTopic(err) {
+		if err := client.Cluster.Lookup(ctx, name); !kafka.IsUnknownTopic(err) {
 			t.Errorf("%v", err)
 		}
 	})
@@ -71,14 +71,14 @@ func TestClient_CachesBootstrapFailure(t *testing.T) {
 	}, "192.0.2.1:9092")
 	cancelled, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := client.Snapshot(cancelled); !errors.Is(err, context.Canceled) {
+	if _, err := client.Cluster.Snapshot(cancelled); !errors.Is(err, context.Canceled) {
 		t.Errorf("cancelled: %v", err)
 	}
 
 	start := time.Now()
-	_, first := client.Snapshot(deadline(t, 10*time.Second))
+	_, first := client.Cluster.Snapshot(deadline(t, 10*time.Second))
 	tried := dials.Load()
-	second := client.Lookup(deadline(t, 10*time.Second), "t")
+	second := client.Cluster.Lookup(deadline(t, 10*time.Second), "t")
 	if took := time.Since(start); took > 2*time.Second || dials.Load() != tried {
 		t.Errorf("took %s, and %d dials more for the second", took, dials.Load()-tried)
 	}
@@ -117,7 +117,8 @@ func TestClient_SkipsHangingBootstrapServers(t *testing.T) {
 			return (&net.Dialer{}).DialContext(ctx, network, address)
 		}, servers...)
 		start := time.Now()
-		if _, err := client.Snapshot(deadline(t, 40*time.Second)); err != nil || time.Since(start) > 3*time.Second {
+		_, err := client.Cluster.Snapshot(deadline(t, 40*time.Second))
+		if err != nil || time.Since(start) > 3*time.Second {
 			t.Errorf("%s: %v after %s", name, err, time.Since(start))
 		}
 	}
@@ -151,12 +152,12 @@ type write struct {
 // allWrites returns one write of each kind, in a valid order.
 func allWrites(ctx context.Context, client *kafka.Client) []write {
 	return []write{
-		{"CreateTopics", func() error { _, err := client.Create(ctx, asked("t")); return err }},
-		{"CreatePartitions", func() error { return client.SetPartitions(ctx, "t", 5) }},
+		{"CreateTopics", func() error { _, err := client.Topics.Create(ctx, asked("t")); return err }},
+		{"CreatePartitions", func() error { return client.Topics.SetPartitions(ctx, "t", 5) }},
 		{"IncrementalAlterConfigs", func() error {
-			return client.Change(ctx, "t", set("segment.ms", "9000"))
+			return client.Topics.Change(ctx, "t", set("segment.ms", "9000"))
 		}},
-		{"DeleteTopics", func() error { return client.Delete(ctx, "t") }},
+		{"DeleteTopics", func() error { return client.Topics.Delete(ctx, "t") }},
 	}
 }
 
@@ -170,7 +171,7 @@ func TestClient_ResetsAbandonedConnections(t *testing.T) {
 	defer func() { _ = listener.Close() }()
 
 	client := over(t, time.Second, nil, listener.Addr().String())
-	go func() { _, _ = client.Snapshot(t.Context()) }()
+	go func() { _, _ = client.Cluster.Snapshot(t.Context()) }()
 	conn, err := listener.Accept()
 	if err != nil {
 		t.Fatal(err)

@@ -58,12 +58,12 @@ const (
 )
 
 // Read takes a new snapshot with one metadata request, one DescribeConfigs request per batch of topics, and the
-// requests for defaults. Plans must use [Client.Snapshot] instead.
-func (c *Client) Read(ctx context.Context) (*Snapshot, error) {
+// requests for defaults. Plans must use [Cluster.Snapshot] instead.
+func (c *Cluster) Read(ctx context.Context) (*Snapshot, error) {
 	request := kmsg.NewPtrMetadataRequest()
 	request.Topics = nil // all topics
 	request.IncludeTopicAuthorizedOperations = true
-	response, name, err := c.metadata(ctx, request)
+	response, name, err := c.conn.metadata(ctx, request)
 	if err != nil {
 		return nil, err
 	}
@@ -117,7 +117,7 @@ func brokersFromMetadata(response *kmsg.MetadataResponse) []Broker {
 }
 
 // describeAll adds the settings to every topic in the snapshot.
-func (c *Client) describeAll(ctx context.Context, snapshot *Snapshot) error {
+func (c *Cluster) describeAll(ctx context.Context, snapshot *Snapshot) error {
 	names := sortedNames(snapshot.Topics)
 	failed := map[string]error{}
 	batches := make([]described, (len(names)+describeSize-1)/describeSize)
@@ -125,7 +125,7 @@ func (c *Client) describeAll(ctx context.Context, snapshot *Snapshot) error {
 	group.SetLimit(describeParallel)
 	for i, batch := range slices.Collect(slices.Chunk(names, describeSize)) {
 		group.Go(func() (err error) {
-			batches[i], err = c.describe(ctx, batch)
+			batches[i], err = c.conn.describe(ctx, batch)
 			return err
 		})
 	}

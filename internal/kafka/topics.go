@@ -14,47 +14,58 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// ValidateCreate validates [Client.Create] without changing anything. It also fails if the new topic would be
+// Topics creates, changes and deletes topics, and validates those changes.
+type Topics struct {
+	conn        *connection
+	cluster     *Cluster
+	writer      *writer
+	replicas    *Replicas
+	permissions *Permissions
+}
+
+// ValidateCreate validates [Topics.Create] without changing anything. It also fails if the new topic would be
 // unreadable.
-func (c *Client) ValidateCreate(ctx context.Context, topic NewTopic) error {
-	return c.validate(ctx, topic.ReplicationFactor, func(ctx context.Context) error {
-		if _, err := c.sendCreate(ctx, topic, true); err != nil {
+func (t *Topics) ValidateCreate(ctx context.Context, topic NewTopic) error {
+	return t.writer.validate(ctx, topic.ReplicationFactor, func(ctx context.Context) error {
+		if _, err := t.conn.sendCreate(ctx, topic, true); err != nil {
 			return err
 		}
 
-		if all, err := c.MayDescribeAll(ctx, ""); all || err != nil {
+		if all, err := t.permissions.MayDescribeAll(ctx, ""); all || err != nil {
 			return err
 		}
-		return c.mayDescribe(ctx, topic.Name)
+		return t.permissions.mayDescribe(ctx, topic.Name)
 	})
 }
 
-// ValidatePartitions validates [Client.SetPartitions] without changing anything.
-func (c *Client) ValidatePartitions(ctx context.Context, name string, total int64) error {
-	return c.validate(ctx, c.factorOf(name), func(ctx context.Context) error {
-		if reassigning, _ := c.Reassignments(ctx); len(reassigning[name]) > 0 {
+// ValidatePartitions validates [Topics.SetPartitions] without changing anything.
+func (t *Topics) ValidatePartitions(ctx context.Context, name string, total int64) error {
+	return t.writer.validate(ctx, t.writer.factorOf(name), func(ctx context.Context) error {
+		if reassigning, _ := t.replicas.Reassignments(ctx); len(reassigning[name]) > 0 {
 			return &ReassigningError{Topic: name, Reassignments: reassigning[name]}
 		}
-		return c.sendPartitions(ctx, name, total, true)
+		return t.conn.sendPartitions(ctx, name, total, true)
 	})
 }
 
-// ValidateChange validates [Client.Change] without changing anything.
-func (c *Client) ValidateChange(ctx context.Context, name string, change topicconfig.Change) error {
-	return c.validate(ctx, 1, func(ctx context.Context) error { return c.sendChange(ctx, name, change, true) })
+// ValidateChange validates [Topics.Change] without changing anything.
+func (t *Topics) ValidateChange(ctx context.Context, name string, change topicconfig.Change) error {
+	return t.writer.validate(ctx, 1, func(ctx context.Context) error {
+		return t.conn.sendChange(ctx, name, change, true)
+	})
 }
 
 // Delete deletes a topic and waits until it leaves the metadata or ctx ends. A missing topic is not an error.
-func (c *Client) Delete(ctx context.Context, name string) error {
-	err := c.write(ctx, 1, func(ctx context.Context) error { return c.sendDelete(ctx, name) })
+func (t *Topics) Delete(ctx context.Context, name string) error {
+	err := t.writer.write(ctx, 1, func(ctx context.Context) error { return t.conn.sendDelete(ctx, name) })
 	if err != nil && !IsUnknownTopic(err) {
 		return err
 	}
 
-	c.deleted.Store(name, true)
-	c.created.Delete(name)
-	return c.retry(ctx, func() error {
-		_, err := c.lookup(ctx, name)
+	t.cluster.deleted.Store(name, true)
+	t.cluster.created.Delete(name)
+	return t.conn.retry(ctx, func() error {
+		_, err := t.conn.lookup(ctx, name)
 		switch {
 		case err == nil:
 			return retriable(errors.New("metadata still shows the topic"))
@@ -68,22 +79,22 @@ func (c *Client) Delete(ctx context.Context, name string) error {
 // SetPartitions increases the partition count to total and waits until all partitions are visible or ctx ends. It fails
 // during a reassignment of the topic: Kafka gives new partitions as many replicas as the first partition, which then
 // has both its old and its new replicas.
-func (c *Client) SetPartitions(ctx context.Context, name string, total int64) error {
-	reassigning, _ := c.listReassignments(ctx) // the principal may lack permission to list them
+func (t *Topics) SetPartitions(ctx context.Context, name string, total int64) error {
+	reassigning, _ := t.replicas.listReassignments(ctx) // the principal may lack permission to list them
 	if len(reassigning[name]) > 0 {
 		return &ReassigningError{Topic: name, Reassignments: reassigning[name]}
 	}
 
-	err := c.write(ctx, c.factorOf(name), func(ctx context.Context) error {
-		return c.sendPartitions(ctx, name, total, false)
+	err := t.writer.write(ctx, t.writer.factorOf(name), func(ctx context.Context) error {
+		return t.conn.sendPartitions(ctx, name, total, false)
 	})
 
 	if errors.Is(err, kerr.InvalidPartitions) {
 		// Kafka also returns this error if the topic already has that many partitions, as it does when the request is
 		// retried after a lost response.
-		bounded, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
+		bounded, cancel := t.conn.withTimeout(ctx, t.conn.config.RequestTimeout)
 		defer cancel()
-		if topic, late := c.awaitPartitions(bounded, name, total); late == nil && topic.Partitions == total {
+		if topic, late := t.awaitPartitions(bounded, name, total); late == nil && topic.Partitions == total {
 			return nil
 		}
 	}
@@ -91,15 +102,15 @@ func (c *Client) SetPartitions(ctx context.Context, name string, total int64) er
 		return err
 	}
 
-	_, err = c.awaitPartitions(ctx, name, total)
+	_, err = t.awaitPartitions(ctx, name, total)
 	return err
 }
 
 // awaitPartitions waits until the metadata shows at least the given number of partitions.
-func (c *Client) awaitPartitions(ctx context.Context, name string, partitions int64) (topic Topic, err error) {
-	c.grown.Store(name, partitions)
-	err = c.retry(ctx, func() error {
-		topic, err = c.lookupComplete(ctx, name)
+func (t *Topics) awaitPartitions(ctx context.Context, name string, partitions int64) (topic Topic, err error) {
+	t.cluster.grown.Store(name, partitions)
+	err = t.conn.retry(ctx, func() error {
+		topic, err = t.cluster.lookupComplete(ctx, name)
 		return retriableUnlessPermanent(err)
 	})
 	return topic, err
@@ -108,18 +119,20 @@ func (c *Client) awaitPartitions(ctx context.Context, name string, partitions in
 // Change alters a topic's settings incrementally and reads them back. It returns a [*NotStoredError] if the cluster
 // stores different values, and an [*UnverifiedError] if they cannot be read. Brokers lag slightly behind the
 // controller, so old values are polled for up to the request timeout.
-func (c *Client) Change(ctx context.Context, name string, change topicconfig.Change) error {
-	err := c.write(ctx, 1, func(ctx context.Context) error { return c.sendChange(ctx, name, change, false) })
+func (t *Topics) Change(ctx context.Context, name string, change topicconfig.Change) error {
+	err := t.writer.write(ctx, 1, func(ctx context.Context) error {
+		return t.conn.sendChange(ctx, name, change, false)
+	})
 	if err != nil {
 		return err
 	}
 
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
+	ctx, cancel := t.conn.withTimeout(ctx, t.conn.config.RequestTimeout)
 	defer cancel()
 
 	var lost *NotStoredError
-	err = c.retry(ctx, func() error {
-		entries, err := c.describeTopic(ctx, name)
+	err = t.conn.retry(ctx, func() error {
+		entries, err := t.conn.describeTopic(ctx, name)
 		if err != nil {
 			return retriableUnlessPermanent(err)
 		}

@@ -32,21 +32,21 @@ type NewTopic struct {
 //
 // If the topic was created despite an error, Create returns both, and the caller must record the topic. A
 // [*NotVisibleError] means that it cannot be read yet, and a [*NotStoredError] that it differs from the request.
-func (c *Client) Create(ctx context.Context, spec NewTopic) (Topic, error) {
-	if c.Exists(spec.Name) {
+func (t *Topics) Create(ctx context.Context, spec NewTopic) (Topic, error) {
+	if t.cluster.Exists(spec.Name) {
 		return Topic{}, fmt.Errorf("creating topic %q: %w", spec.Name, kerr.TopicAlreadyExists)
 	}
 
 	first := time.Now().UnixMilli()
-	created, uncertain, err := c.createWhenNameIsFree(ctx, spec)
+	created, uncertain, err := t.createWhenNameIsFree(ctx, spec)
 	if err != nil && uncertain {
-		if c.lost.creation.Load() >= first { // the controller may have committed it just before a full outage
-			_ = c.retry(ctx, func() error {
-				_, away := c.liveBrokers(ctx)
+		if t.conn.lost.creation.Load() >= first { // the controller may have committed it just before a full outage
+			_ = t.conn.retry(ctx, func() error {
+				_, away := t.conn.liveBrokers(ctx)
 				return retriableUnlessPermanent(away)
 			})
 		}
-		if found, ok := c.findCreated(ctx, spec, err); ok {
+		if found, ok := t.findCreated(ctx, spec, err); ok {
 			return found, nil
 		}
 	}
@@ -54,10 +54,10 @@ func (c *Client) Create(ctx context.Context, spec NewTopic) (Topic, error) {
 		return Topic{}, err
 	}
 
-	c.created.Store(spec.Name, created.ID)
-	if _, err = c.awaitPartitions(ctx, spec.Name, created.Partitions); err == nil && created.Entries == nil {
+	t.cluster.created.Store(spec.Name, created.ID)
+	if _, err = t.awaitPartitions(ctx, spec.Name, created.Partitions); err == nil && created.Entries == nil {
 		var read Topic
-		if read, err = c.Reread(ctx, spec.Name); err == nil {
+		if read, err = t.cluster.Reread(ctx, spec.Name); err == nil {
 			created = read
 		}
 	}
@@ -72,18 +72,18 @@ func (c *Client) Create(ctx context.Context, spec NewTopic) (Topic, error) {
 // a deleted topic leaves the metadata immediately but blocks its name until all replicas are gone
 // (AdminZkClient.validateTopicCreate, Apache Kafka 2.8). uncertain reports that an attempt may have succeeded despite
 // the error.
-func (c *Client) createWhenNameIsFree(ctx context.Context, spec NewTopic) (created Topic, uncertain bool, err error) {
+func (t *Topics) createWhenNameIsFree(ctx context.Context, spec NewTopic) (created Topic, uncertain bool, err error) {
 	send := func(ctx context.Context) (err error) {
 		began := time.Now()
-		created, err = c.sendCreate(ctx, spec, false)
+		created, err = t.conn.sendCreate(ctx, spec, false)
 		// Kafka checks for an existing topic before the quota, so throttling proves that nothing was created.
-		uncertain = !IsThrottled(err) && (uncertain || c.lost.mayRepeat(began) || IsUndecided(err))
+		uncertain = !IsThrottled(err) && (uncertain || t.conn.lost.mayRepeat(began) || IsUndecided(err))
 		return err
 	}
 
-	err = c.retry(ctx, func() error {
-		err := c.write(ctx, spec.ReplicationFactor, send)
-		if IsTopicExists(err) && c.isMissingFromAnyBroker(context.WithoutCancel(ctx), spec.Name) {
+	err = t.conn.retry(ctx, func() error {
+		err := t.writer.write(ctx, spec.ReplicationFactor, send)
+		if IsTopicExists(err) && t.isMissingFromAnyBroker(context.WithoutCancel(ctx), spec.Name) {
 			return retriable(ErrDeletionPending)
 		}
 		return err
@@ -93,8 +93,8 @@ func (c *Client) createWhenNameIsFree(ctx context.Context, spec NewTopic) (creat
 }
 
 // isMissingFromAnyBroker asks all brokers, because one that lags behind still lists a deleted topic.
-func (c *Client) isMissingFromAnyBroker(ctx context.Context, name string) bool {
-	for _, response := range c.metadataByBroker(ctx, []kmsg.MetadataRequestTopic{{Topic: &name}}) {
+func (t *Topics) isMissingFromAnyBroker(ctx context.Context, name string) bool {
+	for _, response := range t.cluster.metadataByBroker(ctx, []kmsg.MetadataRequestTopic{{Topic: &name}}) {
 		if len(response.Topics) == 1 && response.Topics[0].ErrorCode == kerr.UnknownTopicOrPartition.Code {
 			return true
 		}
@@ -106,18 +106,18 @@ func (c *Client) isMissingFromAnyBroker(ctx context.Context, name string) bool {
 // findCreated looks for the topic that an unacknowledged request created. The topic must be newer than the snapshot and
 // have exactly the requested partitions, replicas and overrides; any other topic belongs to someone else. It uses its
 // own timeout because it also runs after ctx has ended.
-func (c *Client) findCreated(ctx context.Context, spec NewTopic, rejection error) (Topic, bool) {
-	snapshot := c.cachedSnapshot()
+func (t *Topics) findCreated(ctx context.Context, spec NewTopic, rejection error) (Topic, bool) {
+	snapshot := t.cluster.cachedSnapshot()
 	if snapshot == nil {
 		return Topic{}, false
 	}
 
-	ctx, cancel := c.withTimeout(context.WithoutCancel(ctx), c.config.RequestTimeout)
+	ctx, cancel := t.conn.withTimeout(context.WithoutCancel(ctx), t.conn.config.RequestTimeout)
 	defer cancel()
 
 	var found Topic
-	err := c.retry(ctx, func() (err error) {
-		found, err = c.Reread(ctx, spec.Name)
+	err := t.conn.retry(ctx, func() (err error) {
+		found, err = t.cluster.Reread(ctx, spec.Name)
 		if IsUnknownTopic(err) && !IsTopicExists(rejection) {
 			return err // after TOPIC_ALREADY_EXISTS, in contrast, this broker merely lags
 		}
@@ -131,7 +131,7 @@ func (c *Client) findCreated(ctx context.Context, spec NewTopic, rejection error
 		spec.Partitions = snapshot.Defaults.Partitions
 	}
 
-	spec.ReplicationFactor = c.factorOrDefault(spec.ReplicationFactor)
+	spec.ReplicationFactor = t.writer.factorOrDefault(spec.ReplicationFactor)
 	return found, verifyCreated(spec, found) == nil && topicconfig.Diff(spec.Settings, found.Overrides()).Empty()
 }
 

@@ -18,7 +18,7 @@ func TestCreate_FindsItsTopicAfterALongOutage(t *testing.T) {
 	client := opened(t, fake, time.Second)
 	fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", Writes: true, How: kafkatest.CutAfter})
 	fake.Disturb(t, kafkatest.Disturbance{Request: "Metadata", How: kafkatest.CutBefore, Times: 15})
-	topic, err := client.Create(deadline(t, time.Minute), asked("t"))
+	topic, err := client.Topics.Create(deadline(t, time.Minute), asked("t"))
 	if err != nil || topic.ID == "" {
 		t.Errorf("%+v: %v", topic, err)
 	}
@@ -30,7 +30,7 @@ func TestBrokerWith_AsksEachBrokerOnce(t *testing.T) {
 	client := opened(t, fake, 10*time.Second)
 	fake.CreateTopic(t, "late", 1, nil)
 	for topic, want := range map[string]bool{"late": true, "gone": false, "gone too": false} {
-		if got := client.BrokerWith(deadline(t, 20*time.Second), topic); (got != "") != want {
+		if got := client.Cluster.BrokerWith(deadline(t, 20*time.Second), topic); (got != "") != want {
 			t.Errorf("%s: %q", topic, got)
 		}
 	}
@@ -46,7 +46,7 @@ func TestCreate_WaitsForPendingDeletion(t *testing.T) {
 	client := opened(t, fake, 10*time.Second)
 	remove := fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "TOPIC_ALREADY_EXISTS", Times: 3})
 
-	_, err := client.Create(deadline(t, time.Minute), asked("t"))
+	_, err := client.Topics.Create(deadline(t, time.Minute), asked("t"))
 	if rejected := remove(); err != nil || rejected != 3 || !fake.Has("t") {
 		t.Errorf("after %d rejections: %v", rejected, err)
 	}

@@ -21,7 +21,7 @@ import (
 func opened(t *testing.T, fake *kafkatest.Fake, timeout time.Duration) *kafka.Client {
 	t.Helper()
 	client := connect(t, fake, timeout)
-	if _, err := client.Snapshot(deadline(t, 20*time.Second)); err != nil {
+	if _, err := client.Cluster.Snapshot(deadline(t, 20*time.Second)); err != nil {
 		t.Fatal(err)
 	}
 
@@ -57,34 +57,37 @@ func TestValidate_ChangeNothingAndStopAfterFirstWrite(t *testing.T) {
 	client := opened(t, fake, 10*time.Second)
 	ctx := deadline(t, 30*time.Second)
 	change := set("retention.ms", "2")
-	if err := client.ValidateCreate(ctx, asked("new")); err != nil || fake.Has("new") {
+	if err := client.Topics.ValidateCreate(ctx, asked("new")); err != nil || fake.Has("new") {
 		t.Errorf("create: %v", err)
 	}
 
-	if err := client.ValidateCreate(ctx, asked("there")); !kafka.IsTopicExists(err) {
+	if err := client.Topics.ValidateCreate(ctx, asked("there")); !kafka.IsTopicExists(err) {
 		t.Errorf("create of what exists: %v", err)
 	}
 
-	if err := client.ValidateChange(ctx, "there", change); err != nil ||
+	if err := client.Topics.ValidateChange(ctx, "there", change); err != nil ||
 		fake.Overrides("there")["retention.ms"] != "1" {
 		t.Errorf("change: %v", err)
 	}
 
-	if err := client.ValidatePartitions(ctx, "there", 5); err != nil || fake.Partitions("there") != 2 {
+	if err := client.Topics.ValidatePartitions(ctx, "there", 5); err != nil || fake.Partitions("there") != 2 {
 		t.Errorf("partitions: %v", err)
 	}
 
-	if err := client.ValidateChange(ctx, "gone", change); !kafka.IsUnknownTopic(err) {
+	if err := client.Topics.ValidateChange(ctx, "gone", change); !kafka.IsUnknownTopic(err) {
 		t.Errorf("change of what does not exist: %v", err)
 	}
 
-	if err := client.Delete(ctx, "there"); err != nil {
+	if err := client.Topics.Delete(ctx, "there"); err != nil {
 		t.Fatal(err)
 	}
 
 	fake.ForgetRequests()
-	err := errors.Join(client.ValidateCreate(ctx, asked("new")), client.ValidateChange(ctx, "there", change),
-		client.ValidatePartitions(ctx, "there", 5))
+	err := errors.Join(
+		client.Topics.ValidateCreate(ctx, asked("new")),
+		client.Topics.ValidateChange(ctx, "there", change),
+		client.Topics.ValidatePartitions(ctx, "there", 5),
+	)
 	if err != nil || len(fake.Requests()) != 0 {
 		t.Errorf("after a write: %v, %v", err, fake.Requests())
 	}
@@ -105,7 +108,7 @@ func TestCreate_SucceedsAfterLostResponse(t *testing.T) {
 			client := opened(t, fake, 2*time.Second)
 			d.Request, d.Writes = "CreateTopics", true
 			remove := fake.Disturb(t, d)
-			topic, err := client.Create(deadline(t, 30*time.Second), asked("t"))
+			topic, err := client.Topics.Create(deadline(t, 30*time.Second), asked("t"))
 			if struck := remove(); err != nil || topic.Partitions != 3 || topic.ID == "" ||
 				topic.Overrides()["retention.ms"] != "60000" || struck == 0 {
 				t.Errorf("struck %d times: %+v, %v", struck, topic, err)
@@ -124,7 +127,7 @@ func TestCreate_SucceedsAfterDuplicateForwarding(t *testing.T) {
 		Request: "CreateTopics", Writes: true, How: kafkatest.Delay, By: 300 * time.Millisecond, Times: 1,
 	})
 
-	if topic, err := client.Create(deadline(t, 30*time.Second), asked("t")); err != nil || topic.ID == "" {
+	if topic, err := client.Topics.Create(deadline(t, 30*time.Second), asked("t")); err != nil || topic.ID == "" {
 		t.Errorf("%+v, %v", topic, err)
 	}
 }
@@ -152,7 +155,7 @@ func TestCreate_DoesNotAdoptForeignTopic(t *testing.T) {
 				fake.Disturb(t, *c.lost)
 			}
 
-			topic, err := client.Create(deadline(t, 30*time.Second), asked("t"))
+			topic, err := client.Topics.Create(deadline(t, 30*time.Second), asked("t"))
 			if !kafka.IsTopicExists(err) || topic.Name != "" {
 				t.Errorf("%+v, %v", topic, err)
 			}
@@ -166,16 +169,16 @@ func TestCreate_SendsNothingForExistingTopic(t *testing.T) {
 	fake.CreateTopic(t, "t", 1, nil)
 	client := opened(t, fake, 5*time.Second)
 	ctx := deadline(t, 30*time.Second)
-	if _, err := client.Create(ctx, asked("t")); !kafka.IsTopicExists(err) || len(fake.Requests()) != 0 {
+	if _, err := client.Topics.Create(ctx, asked("t")); !kafka.IsTopicExists(err) || len(fake.Requests()) != 0 {
 		t.Errorf("%v, %v", err, fake.Requests())
 	}
 
-	if err := client.Delete(ctx, "t"); err != nil {
+	if err := client.Topics.Delete(ctx, "t"); err != nil {
 		t.Fatal(err)
 	}
 
 	fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", Writes: true, How: kafkatest.CutAfter, Times: 1})
-	if topic, err := client.Create(ctx, asked("t")); err != nil || topic.Partitions != 3 {
+	if topic, err := client.Topics.Create(ctx, asked("t")); err != nil || topic.Partitions != 3 {
 		t.Errorf("after the delete: %+v, %v", topic, err)
 	}
 }
@@ -197,7 +200,7 @@ func TestCreate_ReturnsTopicWhenInterrupted(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
 			defer cancel()
 
-			topic, err := client.Create(ctx, asked("t"))
+			topic, err := client.Topics.Create(ctx, asked("t"))
 			var invisible *kafka.NotVisibleError
 			if topic.Name != "t" || topic.ID == "" || err != nil && !errors.As(err, &invisible) {
 				t.Errorf("%+v, %v", topic, err)
@@ -220,13 +223,13 @@ func TestWrites_FailIfValueIsNotStored(t *testing.T) {
 		want  string
 	}{
 		{func() error {
-			return client.Change(ctx, "t", set("retention.ms", "2"))
+			return client.Topics.Change(ctx, "t", set("retention.ms", "2"))
 		}, `topic "t": retention.ms is "1", but should be "2"`},
 		{func() error {
-			return client.Change(ctx, "t", topicconfig.Change{Remove: []string{"retention.ms"}})
+			return client.Topics.Change(ctx, "t", topicconfig.Change{Remove: []string{"retention.ms"}})
 		}, `topic "t": retention.ms is "1", but should be not set`},
 		{func() error {
-			topic, err := client.Create(ctx, asked("new"))
+			topic, err := client.Topics.Create(ctx, asked("new"))
 			if topic.ID == "" {
 				t.Error("the new topic did not come back with the error")
 			}
@@ -245,12 +248,12 @@ func TestChange_WaitsForLaggingBroker(t *testing.T) {
 	fake.CreateTopic(t, "t", 1, nil)
 	client := opened(t, fake, 10*time.Second)
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Topic: "t", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 3})
-	if err := client.Change(deadline(t, 20*time.Second), "t", set("retention.ms", "2")); err != nil {
+	if err := client.Topics.Change(deadline(t, 20*time.Second), "t", set("retention.ms", "2")); err != nil {
 		t.Error(err)
 	}
 
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Topic: "t", Code: "TOPIC_AUTHORIZATION_FAILED"})
-	err := client.Change(deadline(t, 20*time.Second), "t", set("retention.ms", "3"))
+	err := client.Topics.Change(deadline(t, 20*time.Second), "t", set("retention.ms", "3"))
 	var unverified *kafka.UnverifiedError
 	if !errors.As(err, &unverified) || fake.Overrides("t")["retention.ms"] != "3" {
 		t.Errorf("a change that may not be read back: %v", err)
@@ -261,12 +264,12 @@ func TestChange_WaitsForLaggingBroker(t *testing.T) {
 func TestReread_WaitsForLaggingBroker(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	client := opened(t, fake, 10*time.Second)
-	if _, err := client.Create(deadline(t, 20*time.Second), asked("new")); err != nil {
+	if _, err := client.Topics.Create(deadline(t, 20*time.Second), asked("new")); err != nil {
 		t.Fatal(err)
 	}
 
 	fake.Fail(t, kafkatest.Fault{Request: "Metadata", Topic: "new", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2})
-	if _, err := client.Reread(deadline(t, 20*time.Second), "new"); err != nil {
+	if _, err := client.Cluster.Reread(deadline(t, 20*time.Second), "new"); err != nil {
 		t.Error(err)
 	}
 }
@@ -281,12 +284,12 @@ func TestSetPartitions_SucceedsAfterLostResponse(t *testing.T) {
 	fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Topic: "t", Code: "INVALID_PARTITIONS"})
 	// Brokers learn of the new partitions later.
 	fake.Fail(t, kafkatest.Fault{Request: "Metadata", Topic: "t", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2})
-	if err := client.SetPartitions(deadline(t, 20*time.Second), "t", 3); err != nil {
+	if err := client.Topics.SetPartitions(deadline(t, 20*time.Second), "t", 3); err != nil {
 		t.Error(err)
 	}
 
 	var response *kafka.Error
-	err := client.SetPartitions(deadline(t, 20*time.Second), "t", 4)
+	err := client.Topics.SetPartitions(deadline(t, 20*time.Second), "t", 4)
 	if !errors.As(err, &response) || response.Code != "INVALID_PARTITIONS" {
 		t.Errorf("want an error while the target is not reached: %v", err)
 	}
@@ -308,7 +311,7 @@ func TestSnapshot_ReportsAuthorizedOperations(t *testing.T) {
 	} {
 		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Permissions: c.authorized})
 		fake.CreateTopic(t, "t", 1, nil)
-		snapshot, err := connect(t, fake, 10*time.Second).Snapshot(deadline(t, 20*time.Second))
+		snapshot, err := connect(t, fake, 10*time.Second).Cluster.Snapshot(deadline(t, 20*time.Second))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -336,7 +339,7 @@ func TestSnapshot_DefaultsSkipUnresponsiveBroker(t *testing.T) {
 	})
 
 	start := time.Now()
-	snapshot, err := connect(t, fake, 6*time.Second).Snapshot(deadline(t, 20*time.Second))
+	snapshot, err := connect(t, fake, 6*time.Second).Cluster.Snapshot(deadline(t, 20*time.Second))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -371,19 +374,19 @@ func TestCreate_WaitsForRestartingBroker(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	client := opened(t, fake, 10*time.Second)
 	remove := fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "INVALID_REPLICATION_FACTOR", Times: 2})
-	if _, err := client.Create(deadline(t, 30*time.Second), asked("t")); err != nil || remove() != 2 {
+	if _, err := client.Topics.Create(deadline(t, 30*time.Second), asked("t")); err != nil || remove() != 2 {
 		t.Error(err)
 	}
 
 	remove = fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Code: "INVALID_REPLICATION_FACTOR", Times: 2})
-	if err := client.SetPartitions(deadline(t, 30*time.Second), "t", 5); err != nil || remove() != 2 {
+	if err := client.Topics.SetPartitions(deadline(t, 30*time.Second), "t", 5); err != nil || remove() != 2 {
 		t.Error(err)
 	}
 
 	remove = fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "INVALID_REPLICATION_FACTOR"})
 	topic := asked("u")
 	topic.ReplicationFactor = 4
-	if _, err := client.Create(deadline(t, 30*time.Second), topic); err == nil || remove() != 1 {
+	if _, err := client.Topics.Create(deadline(t, 30*time.Second), topic); err == nil || remove() != 1 {
 		t.Error(err)
 	}
 }
@@ -397,7 +400,7 @@ func TestValidate_TolerateRestartingBroker(t *testing.T) {
 	client := opened(t, fake, 10*time.Second)
 	ctx := deadline(t, 30*time.Second)
 	remove := fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "INVALID_REPLICATION_FACTOR"})
-	if err := client.ValidateCreate(ctx, asked("t")); err == nil || remove() < 2 {
+	if err := client.Topics.ValidateCreate(ctx, asked("t")); err == nil || remove() < 2 {
 		t.Errorf("with all brokers there: %v", err)
 	}
 
@@ -407,13 +410,13 @@ func TestValidate_TolerateRestartingBroker(t *testing.T) {
 	four.ReplicationFactor = 4
 	byDefault := asked("v")
 	byDefault.ReplicationFactor = -1
-	err := errors.Join(client.ValidateCreate(ctx, asked("t")), client.ValidateCreate(ctx, byDefault),
-		client.ValidatePartitions(ctx, "there", 5))
+	err := errors.Join(client.Topics.ValidateCreate(ctx, asked("t")), client.Topics.ValidateCreate(ctx, byDefault),
+		client.Topics.ValidatePartitions(ctx, "there", 5))
 	if err != nil || remove() != 1 {
 		t.Errorf("with one of three away: %v", err)
 	}
 
-	if err := client.ValidateCreate(ctx, four); err == nil {
+	if err := client.Topics.ValidateCreate(ctx, four); err == nil {
 		t.Error("a replication factor above the cluster's size was accepted")
 	}
 }

@@ -6,22 +6,41 @@ package kafka
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 )
 
+// writer applies the retry and throttling rules that all writes and validate-only requests share.
+type writer struct {
+	conn    *connection
+	cluster *Cluster
+
+	// wrote is set when the first write starts, which means that a plan is being applied.
+	wrote atomic.Bool
+	// validation is canceled when the controller mutation quota throttles a validate-only request.
+	validation     context.Context
+	stopValidation context.CancelFunc
+}
+
+func newWriter(conn *connection, cluster *Cluster) *writer {
+	w := &writer{conn: conn, cluster: cluster}
+	w.validation, w.stopValidation = context.WithCancel(context.Background())
+	return w
+}
+
 // write calls send and retries retriable errors for up to the request timeout. Throttling (KIP-599) is a sign of a
 // healthy cluster, so it is retried until ctx ends. A request in flight is never canceled, because its result must not
 // be lost. factor is the number of brokers that the write requires.
-func (c *Client) write(ctx context.Context, factor int64, send func(context.Context) error) error {
-	c.wrote.Store(true)
-	deadline := time.Now().Add(c.config.RequestTimeout)
-	return c.retry(ctx, func() error {
+func (w *writer) write(ctx context.Context, factor int64, send func(context.Context) error) error {
+	w.wrote.Store(true)
+	deadline := time.Now().Add(w.conn.config.RequestTimeout)
+	return w.conn.retry(ctx, func() error {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		if !c.throttles.wait(ctx) {
+		if !w.conn.throttles.wait(ctx) {
 			return retriable(kerr.ThrottlingQuotaExceeded)
 		}
 
@@ -31,11 +50,11 @@ func (c *Client) write(ctx context.Context, factor int64, send func(context.Cont
 		case !errors.As(err, &response):
 			return err
 		case IsThrottled(err):
-			deadline = time.Now().Add(c.config.RequestTimeout)
+			deadline = time.Now().Add(w.conn.config.RequestTimeout)
 			return retriable(err)
 		case time.Now().After(deadline):
 			return err
-		case isRetriable(err) && !IsUnknownTopic(err), c.brokersRestarting(factor, err): // the controller never lags
+		case isRetriable(err) && !IsUnknownTopic(err), w.brokersRestarting(factor, err): // the controller never lags
 			return retriable(err)
 		}
 		return err
@@ -48,31 +67,31 @@ func (c *Client) write(ctx context.Context, factor int64, send func(context.Cont
 //
 // In KRaft, a validate-only request uses as much controller mutation quota (KIP-599) as the write
 // (ReplicationControlManager.createTopic, Apache Kafka 4.4), so the first throttled one stops all validation.
-func (c *Client) validate(ctx context.Context, factor int64, ask func(context.Context) error) error {
-	if c.wrote.Load() {
+func (w *writer) validate(ctx context.Context, factor int64, ask func(context.Context) error) error {
+	if w.wrote.Load() {
 		return nil
 	}
-	if c.validation.Err() != nil {
+	if w.validation.Err() != nil {
 		return kerr.ThrottlingQuotaExceeded
 	}
 
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
+	ctx, cancel := w.conn.withTimeout(ctx, w.conn.config.RequestTimeout)
 	defer cancel()
-	defer context.AfterFunc(c.validation, cancel)()
+	defer context.AfterFunc(w.validation, cancel)()
 
-	deadline := time.Now().Add(c.config.RequestTimeout / 6)
-	err := c.retry(ctx, func() error {
+	deadline := time.Now().Add(w.conn.config.RequestTimeout / 6)
+	err := w.conn.retry(ctx, func() error {
 		rejected := ask(ctx)
 		if IsThrottled(rejected) {
-			c.stopValidation()
+			w.stopValidation()
 		}
-		if !c.brokersRestarting(factor, rejected) {
+		if !w.brokersRestarting(factor, rejected) {
 			return rejected
 		}
 
-		brokers, err := c.liveBrokers(ctx)
+		brokers, err := w.conn.liveBrokers(ctx)
 		switch {
-		case err == nil && int64(len(brokers)) < c.factorOrDefault(factor):
+		case err == nil && int64(len(brokers)) < w.factorOrDefault(factor):
 			return nil
 		case time.Now().After(deadline):
 			return rejected
@@ -80,7 +99,7 @@ func (c *Client) validate(ctx context.Context, factor int64, ask func(context.Co
 		return retriable(rejected)
 	})
 
-	if isCancelled(err) && c.validation.Err() != nil {
+	if isCancelled(err) && w.validation.Err() != nil {
 		return kerr.ThrottlingQuotaExceeded
 	}
 
@@ -88,28 +107,28 @@ func (c *Client) validate(ctx context.Context, factor int64, ask func(context.Co
 }
 
 // brokersRestarting reports whether a write failed for lack of brokers, although the snapshot has enough.
-func (c *Client) brokersRestarting(factor int64, err error) bool {
-	return errors.Is(err, kerr.InvalidReplicationFactor) && c.hadBrokers(factor)
+func (w *writer) brokersRestarting(factor int64, err error) bool {
+	return errors.Is(err, kerr.InvalidReplicationFactor) && w.hadBrokers(factor)
 }
 
 // hadBrokers reports whether the snapshot has enough brokers for a replication factor. This distinguishes a broker that
 // is briefly down for a restart from a cluster that is too small.
-func (c *Client) hadBrokers(factor int64) bool {
-	snapshot := c.cachedSnapshot()
-	return snapshot != nil && int64(len(snapshot.Brokers)) >= c.factorOrDefault(factor)
+func (w *writer) hadBrokers(factor int64) bool {
+	snapshot := w.cluster.cachedSnapshot()
+	return snapshot != nil && int64(len(snapshot.Brokers)) >= w.factorOrDefault(factor)
 }
 
 // factorOrDefault returns the replication factor, or the cluster's default if it is below 1.
-func (c *Client) factorOrDefault(factor int64) int64 {
-	if snapshot := c.cachedSnapshot(); factor < 1 && snapshot != nil {
+func (w *writer) factorOrDefault(factor int64) int64 {
+	if snapshot := w.cluster.cachedSnapshot(); factor < 1 && snapshot != nil {
 		return snapshot.Defaults.ReplicationFactor
 	}
 	return factor
 }
 
 // factorOf returns a topic's replication factor in the snapshot, and at least 1.
-func (c *Client) factorOf(name string) int64 {
-	if snapshot := c.cachedSnapshot(); snapshot != nil {
+func (w *writer) factorOf(name string) int64 {
+	if snapshot := w.cluster.cachedSnapshot(); snapshot != nil {
 		return max(1, snapshot.Topics[name].ReplicationFactor)
 	}
 	return 1

@@ -97,8 +97,8 @@ func TestMessages_CredentialsAndClientQuotas(t *testing.T) {
 	user := &scramModel{scramIdentity: newScramIdentity("orders", "SCRAM-SHA-512")}
 	key := kafka.QuotaKey{Entity: defaultUser, Rate: producerByteRate}
 	if err := errors.Join(
-		s.credentials.accounts.SetCredential(ctx, user.credential(), "a-secret", 4096),
-		s.clientQuotas.accounts.SetQuotas(ctx, kafka.ClientQuotas{key: 5242880}),
+		s.client.Accounts.SetCredential(ctx, user.credential(), "a-secret", 4096),
+		s.client.Accounts.SetQuotas(ctx, kafka.ClientQuotas{key: 5242880}),
 	); err != nil {
 		t.Fatal(err)
 	}

@@ -18,8 +18,7 @@ import (
 // clusterAdmin is shared by the managers of ACLs, SCRAM credentials and client quotas, whose requests all need
 // permissions on the cluster resource.
 type clusterAdmin struct {
-	session    *session
-	authorizer *kafka.Authorizer
+	session *session
 }
 
 // report converts problems that refer to top-level attributes.
@@ -67,7 +66,7 @@ func (a clusterAdmin) checkAlterPermission(ctx context.Context, c *cluster, titl
 		return nil
 	}
 
-	operations, err := a.authorizer.ClusterOperations(ctx)
+	operations, err := a.session.client.Authorizer.ClusterOperations(ctx)
 	if err != nil {
 		return a.session.reporter.connectionFailure(err)
 	}

@@ -128,7 +128,7 @@ func (d *diskUsageDataSource) Read(ctx context.Context, req datasource.ReadReque
 	if resp.Diagnostics.HasError() {
 		return
 	}
-	disks, err := d.session.client.Disks(ctx)
+	disks, err := d.session.client.Usage.Disks(ctx)
 	if err != nil {
 		resp.Diagnostics.AddError(titleNoDisks,
 			cmp.Or(d.session.settings.MissingPermission(err), connectionProblem(err, d.session.settings).Detail))

@@ -104,7 +104,7 @@ func (d *retentionTimelineDataSource) readDefaults(
 			fmt.Sprintf("Topic %q does not exist. For a new topic, pass its planned settings in config.", name))}
 	}
 
-	if capabilities, err := d.session.client.Capabilities(ctx); err == nil {
+	if capabilities, err := d.session.client.Cluster.Capabilities(ctx); err == nil {
 		defaults.Version = capabilities.Version
 		defaults.CheckMs, defaults.TaskMs = capabilities.CheckIntervalMs, capabilities.TaskIntervalMs
 	}

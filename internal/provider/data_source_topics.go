@@ -133,7 +133,7 @@ func (d *topicsDataSource) Read(ctx context.Context, req datasource.ReadRequest,
 	}
 
 	if d.session.reporter.hasChanged() { // a read that is deferred to the apply must see the apply's changes
-		snapshot, err := d.session.client.Read(ctx)
+		snapshot, err := d.session.client.Cluster.Read(ctx)
 		if err != nil {
 			resp.Diagnostics.Append(d.session.reporter.unreachable(err)...)
 			return

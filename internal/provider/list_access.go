@@ -89,7 +89,7 @@ func findAccess(ctx context.Context, s *session) (map[string]resourceData, []pro
 }
 
 func findCredentials(ctx context.Context, s *session) (map[string]resourceData, []problem.Problem) {
-	credentials, err := s.credentials.accounts.Credentials(ctx, "")
+	credentials, err := s.client.Accounts.Credentials(ctx, "")
 
 	found := map[string]resourceData{}
 	for credential, iterations := range credentials {
@@ -101,7 +101,7 @@ func findCredentials(ctx context.Context, s *session) (map[string]resourceData, 
 }
 
 func findClientQuotas(ctx context.Context, s *session) (map[string]resourceData, []problem.Problem) {
-	quotas, err := s.clientQuotas.accounts.Quotas(ctx, kafka.QuotaEntity{})
+	quotas, err := s.client.Accounts.Quotas(ctx, kafka.QuotaEntity{})
 
 	found := map[string]resourceData{}
 	for key := range quotas {

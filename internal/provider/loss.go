@@ -23,11 +23,11 @@ func (l *lossChecker) checkDeletion(ctx context.Context, c *cluster, name string
 	if l.session.settings.Unknown {
 		return plan.WarnUnverifiedLoss(name)
 	}
-	if c == nil || !l.session.client.Exists(name) {
+	if c == nil || !l.session.client.Cluster.Exists(name) {
 		return nil
 	}
 
-	consumers := l.session.client.Consumers(ctx, name)
+	consumers := l.session.client.Usage.Consumers(ctx, name)
 	evidence := l.contents(ctx, c, name, len(consumers.Groups) > 0)
 	evidence.Consumers = consumers
 	return c.Deletion(name).Warn(evidence)
@@ -76,10 +76,10 @@ func (l *lossChecker) checkSettings(
 	client := l.session.client
 	evidence := plan.Evidence{
 		Stored:  l.stored(ctx, name),
-		Offsets: client.OffsetsOf(ctx, name, loss.AgeMs(), c.Topics[name].Settings.IsTiered()),
+		Offsets: client.Usage.OffsetsOf(ctx, name, loss.AgeMs(), c.Topics[name].Settings.IsTiered()),
 	}
 	if loss.AffectsRecords(evidence) {
-		evidence.Consumers = client.Consumers(ctx, name)
+		evidence.Consumers = client.Usage.Consumers(ctx, name)
 	}
 
 	if enforce && !loss.IsAllowedBy(consent) {
@@ -92,13 +92,13 @@ func (l *lossChecker) checkSettings(
 func (l *lossChecker) contents(ctx context.Context, c *cluster, name string, needsOffsets bool) plan.Evidence {
 	evidence := plan.Evidence{Stored: l.stored(ctx, name)}
 	if tiered := c.Topics[name].Settings.IsTiered(); needsOffsets || tiered || len(evidence.Stored.Partitions) == 0 {
-		evidence.Offsets = l.session.client.OffsetsOf(ctx, name, 0, tiered)
+		evidence.Offsets = l.session.client.Usage.OffsetsOf(ctx, name, 0, tiered)
 	}
 	return evidence
 }
 
 // stored is empty if the disks cannot be read.
 func (l *lossChecker) stored(ctx context.Context, topic string) measurement.Stored {
-	disks, _ := l.session.client.Disks(ctx)
+	disks, _ := l.session.client.Usage.Disks(ctx)
 	return disks.Topics[topic]
 }

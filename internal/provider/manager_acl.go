@@ -20,7 +20,6 @@ const titleACLWrite = "Cannot change ACLs"
 // aclManager checks and applies the changes of all kafkastorage_access resources.
 type aclManager struct {
 	clusterAdmin
-	acls   *kafka.ACLs
 	owners *ownership[access.ACL]
 
 	// exclusive records for each planned [access.Identity] whether its first resource is exclusive.
@@ -36,7 +35,7 @@ type aclManager struct {
 func newACLManager(admin clusterAdmin) *aclManager {
 	owners := newOwnership[access.ACL](admin.session, "ACL")
 	owners.transferable = true
-	return &aclManager{clusterAdmin: admin, acls: kafka.NewACLs(admin.session.client), owners: owners}
+	return &aclManager{clusterAdmin: admin, owners: owners}
 }
 
 // snapshot returns all ACLs as this process first read them. It must succeed before any other request.
@@ -50,7 +49,7 @@ func (m *aclManager) snapshot(ctx context.Context) (access.Set, []problem.Proble
 				"Manager to administer. Scope a role with the resource types topic, group, txnid and cluster.")}
 	}
 
-	acls, err := m.acls.Snapshot(ctx)
+	acls, err := m.session.client.ACLs.Snapshot(ctx)
 	return acls, m.readFailure(err)
 }
 
@@ -59,7 +58,7 @@ func (m *aclManager) existing(ctx context.Context, acls access.Set) (access.Set,
 	if _, problems := m.snapshot(ctx); problems != nil {
 		return nil, problems
 	}
-	existing, err := m.acls.Existing(ctx, acls)
+	existing, err := m.session.client.ACLs.Existing(ctx, acls)
 	return existing, m.readFailure(err)
 }
 
@@ -68,7 +67,7 @@ func (m *aclManager) ofIdentity(ctx context.Context, identity access.Identity) (
 	if _, problems := m.snapshot(ctx); problems != nil {
 		return nil, problems
 	}
-	acls, err := m.acls.OfIdentity(ctx, identity)
+	acls, err := m.session.client.ACLs.OfIdentity(ctx, identity)
 	return acls, m.readFailure(err)
 }
 
@@ -77,7 +76,7 @@ func (m *aclManager) matching(ctx context.Context, resource access.Pattern) (acc
 	if _, problems := m.snapshot(ctx); problems != nil {
 		return nil, problems
 	}
-	acls, err := m.acls.Matching(ctx, resource)
+	acls, err := m.session.client.ACLs.Matching(ctx, resource)
 	return acls, m.readFailure(err)
 }
 
@@ -124,7 +123,7 @@ func (m *aclManager) create(ctx context.Context, acls []access.ACL) ([]access.AC
 
 		// A failed resource must not adopt another state's ACLs, which its cleanup would delete.
 		attempted = filterKeys(acls, func(acl access.ACL) bool { return !existing[acl] || m.owners.isOwn(acl) })
-		return m.finishWrite(ctx, "created ACLs for", acls, m.acls.Create(ctx, access.NewSet(acls...)))
+		return m.finishWrite(ctx, "created ACLs for", acls, m.session.client.ACLs.Create(ctx, access.NewSet(acls...)))
 	})
 
 	if problems != nil {
@@ -147,7 +146,7 @@ func (m *aclManager) delete(ctx context.Context, acls []access.ACL) []problem.Pr
 				return problems
 			}
 		}
-		return m.finishWrite(ctx, "deleted ACLs of", acls, m.acls.Delete(ctx, deleted))
+		return m.finishWrite(ctx, "deleted ACLs of", acls, m.session.client.ACLs.Delete(ctx, deleted))
 	})
 }
 

@@ -85,7 +85,10 @@ func (m *aclManager) checkSideEffects(ctx context.Context, change access.Change)
 		return m.readFailure(err)
 	}
 
-	problems := review.Check(change, func(kind access.Type) []string { return m.authorizer.ResourceNames(ctx, kind) })
+	problems := review.Check(change, func(kind access.Type) []string {
+		return m.session.client.Authorizer.ResourceNames(ctx, kind)
+	})
+
 	const titleIAM = "ACLs do not apply to IAM identities"
 	if m.usesIAM() && m.session.reporter.isFirst(titleIAM) {
 		problems = append(problems, problem.Warnf("", titleIAM,
@@ -116,15 +119,15 @@ func (m *aclManager) startReview(ctx context.Context) (*access.Review, error) {
 		return m.review, nil
 	}
 
-	acls, err := m.acls.Snapshot(ctx)
+	acls, err := m.session.client.ACLs.Snapshot(ctx)
 	if err != nil {
 		return nil, err
 	}
-	authorized, err := m.authorizer.ClusterOperations(ctx)
+	authorized, err := m.session.client.Authorizer.ClusterOperations(ctx)
 	if err != nil {
 		return nil, err
 	}
-	fallback, err := m.authorizer.Default(ctx)
+	fallback, err := m.session.client.Authorizer.Default(ctx)
 	if err != nil {
 		return nil, err
 	}

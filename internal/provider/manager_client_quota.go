@@ -20,8 +20,7 @@ var defaultUser = kafka.QuotaEntity{User: kafka.DefaultEntity}
 // clientQuotaManager checks and applies the changes of all kafkastorage_client_quota resources.
 type clientQuotaManager struct {
 	clusterAdmin
-	accounts *kafka.Accounts
-	owners   *ownership[kafka.QuotaKey]
+	owners *ownership[kafka.QuotaKey]
 
 	mu sync.Mutex
 	// The rates that exist or are planned for the default user, and for any client ID without a user.
@@ -29,9 +28,9 @@ type clientQuotaManager struct {
 	defaultUserRates, clientIDRates map[string]bool
 }
 
-func newClientQuotaManager(admin clusterAdmin, accounts *kafka.Accounts) *clientQuotaManager {
+func newClientQuotaManager(admin clusterAdmin) *clientQuotaManager {
 	owners := newOwnership[kafka.QuotaKey](admin.session, "client quota")
-	return &clientQuotaManager{clusterAdmin: admin, accounts: accounts, owners: owners}
+	return &clientQuotaManager{clusterAdmin: admin, owners: owners}
 }
 
 // read returns the values of those of the rates that are set.
@@ -43,7 +42,7 @@ func (m *clientQuotaManager) read(ctx context.Context, keys []kafka.QuotaKey) (k
 
 	existing := kafka.ClientQuotas{}
 	for entity := range entities {
-		quotas, err := m.accounts.Quotas(ctx, entity)
+		quotas, err := m.session.client.Accounts.Quotas(ctx, entity)
 		if err != nil {
 			return nil, m.readFailure(err)
 		}
@@ -59,7 +58,7 @@ func (m *clientQuotaManager) check(
 	ctx context.Context, c *cluster, plan *clientQuotaModel, change ownedChange[kafka.QuotaKey],
 ) (problems []problem.Problem) {
 	if m.session.validator.isEnabled(c) {
-		err := m.accounts.ValidateQuotas(ctx, plan.quotas(), change.released)
+		err := m.session.client.Accounts.ValidateQuotas(ctx, plan.quotas(), change.released)
 		if err != nil && !kafka.IsInconclusive(err) {
 			return m.requestFailure(err, titleQuotaWrite, "AlterConfigs")
 		}
@@ -111,7 +110,7 @@ func (m *clientQuotaManager) checkPrecedence(ctx context.Context, gained []kafka
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.clientIDRates == nil {
-		existing, err := m.accounts.Quotas(ctx, kafka.QuotaEntity{})
+		existing, err := m.session.client.Accounts.Quotas(ctx, kafka.QuotaEntity{})
 		if err != nil {
 			return m.readFailure(err)
 		}
@@ -160,7 +159,7 @@ func (m *clientQuotaManager) set(
 			return problems
 		}
 
-		if err := m.accounts.SetQuotas(ctx, plan.quotas()); err != nil {
+		if err := m.session.client.Accounts.SetQuotas(ctx, plan.quotas()); err != nil {
 			written = subtractKeys(keys, foreign) // the cleanup of a failed adoption must not delete the rate
 			return m.requestFailure(err, titleQuotaWrite, "AlterConfigs")
 		}
@@ -176,7 +175,7 @@ func (m *clientQuotaManager) delete(ctx context.Context, keys []kafka.QuotaKey) 
 		if problems := m.checkConfigured(); problems != nil {
 			return problems
 		}
-		if err := m.accounts.DeleteQuotas(ctx, keys); err != nil {
+		if err := m.session.client.Accounts.DeleteQuotas(ctx, keys); err != nil {
 			return m.requestFailure(err, titleQuotaWrite, "AlterConfigs")
 		}
 

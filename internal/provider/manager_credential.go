@@ -21,12 +21,11 @@ var templateEscaper = strings.NewReplacer("${", "$${", "%{", "%%{")
 // credentialManager checks and applies the changes of all kafkastorage_scram_credential resources.
 type credentialManager struct {
 	clusterAdmin
-	accounts *kafka.Accounts
-	owners   *ownership[kafka.Credential]
+	owners *ownership[kafka.Credential]
 }
 
-func newCredentialManager(admin clusterAdmin, accounts *kafka.Accounts) *credentialManager {
-	return &credentialManager{admin, accounts, newOwnership[kafka.Credential](admin.session, "SCRAM credential")}
+func newCredentialManager(admin clusterAdmin) *credentialManager {
+	return &credentialManager{admin, newOwnership[kafka.Credential](admin.session, "SCRAM credential")}
 }
 
 // read returns the iteration counts of those of the credentials that exist.
@@ -35,7 +34,7 @@ func (m *credentialManager) read(
 ) (map[kafka.Credential]int64, []problem.Problem) {
 	existing := map[kafka.Credential]int64{}
 	for _, credential := range credentials {
-		found, err := m.accounts.Credentials(ctx, credential.User)
+		found, err := m.session.client.Accounts.Credentials(ctx, credential.User)
 		if err != nil {
 			return nil, m.readFailure(err)
 		}
@@ -143,7 +142,8 @@ func (m *credentialManager) set(
 			}
 		}
 
-		err := m.accounts.SetCredential(ctx, credential, plan.password().ValueString(), plan.Iterations.ValueInt64())
+		password, iterations := plan.password().ValueString(), plan.Iterations.ValueInt64()
+		err := m.session.client.Accounts.SetCredential(ctx, credential, password, iterations)
 		if err == nil || !foreign { // the cleanup of a failed adoption must not delete the user
 			written = plan.listed()
 		}
@@ -159,7 +159,7 @@ func (m *credentialManager) delete(ctx context.Context, credentials []kafka.Cred
 		}
 
 		for _, credential := range credentials {
-			err := m.accounts.DeleteCredential(ctx, credential)
+			err := m.session.client.Accounts.DeleteCredential(ctx, credential)
 			if problems := m.finishWrite(ctx, "deleted the credential of", credential, err); problems != nil {
 				return problems
 			}

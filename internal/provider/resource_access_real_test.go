@@ -209,8 +209,11 @@ func TestRealAccess_ClusterAllOverridesATopicDeny(t *testing.T) {
 // The controller rejects a request with more than 10,000 ACLs.
 func TestRealAccess_CreatesManyACLs(t *testing.T) {
 	c := freshSecure(t)
-	client := must(kafka.New(kafka.Config{Servers: strings.Split(c.Bootstrap(), ",")}))
+	config := kafka.Config{Servers: strings.Split(c.Bootstrap(), ",")}
+	client, observer := must(kafka.New(config)), must(kafka.New(config)) // a client lists the ACLs only once
 	defer client.Close()
+	defer observer.Close()
+
 	many := access.Set{}
 	for i := range 10_001 {
 		many[access.ACL{
@@ -222,8 +225,8 @@ func TestRealAccess_CreatesManyACLs(t *testing.T) {
 	defer c.SetGrants(t, "many0")
 	defer c.SetGrants(t, "many1")
 
-	c.do(func(ctx context.Context) error { return kafka.NewACLs(client).Create(ctx, many) })
-	if missing := many.Difference(must(kafka.NewACLs(client).Snapshot(t.Context()))); len(missing) > 0 {
+	c.do(func(ctx context.Context) error { return client.ACLs.Create(ctx, many) })
+	if missing := many.Difference(must(observer.ACLs.Snapshot(t.Context()))); len(missing) > 0 {
 		t.Errorf("%d ACLs are missing", len(missing))
 	}
 }

@@ -204,7 +204,7 @@ func TestAccess_ExistingInvalidACLStaysManageable(t *testing.T) {
 		Identity: access.Identity{Principal: "User:app", Host: access.Wildcard},
 		Pattern:  access.ParsePattern(access.Topics, "*.pii"), Operation: "read",
 	}
-	if err := kafka.NewACLs(client).Create(t.Context(), access.NewSet(invalid)); err != nil {
+	if err := client.ACLs.Create(t.Context(), access.NewSet(invalid)); err != nil {
 		t.Fatal(err)
 	}
 

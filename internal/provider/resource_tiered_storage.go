@@ -143,7 +143,7 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 		return s.reporter.unreachable(err)
 	}
 
-	topic, err := s.client.Reread(ctx, name)
+	topic, err := s.client.Cluster.Reread(ctx, name)
 	if kafka.IsUnknownTopic(err) {
 		missing := problem.Errorf("topic", "Topic does not exist",
 			"Topic %q must exist before its tiered storage can be configured. Create it and plan again.\n"+
@@ -161,7 +161,7 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 	tiers := c.DiffTieredStorage(live, managedTieredSettings(live.Overrides, live.Settings), configured, nil,
 		config.DeleteRemoteData.ValueBool())
 	if !tiers.Settings.Empty() {
-		if err := s.client.Change(ctx, name, tiers.Settings); err != nil {
+		if err := s.client.Topics.Change(ctx, name, tiers.Settings); err != nil {
 			return s.reporter.report([]problem.Problem{s.reporter.rejection(err, "change", name, tiers.Settings)},
 				tieredAttribute)
 		}
@@ -200,7 +200,7 @@ func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteR
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 
-	topic, err := s.client.Reread(ctx, name)
+	topic, err := s.client.Cluster.Reread(ctx, name)
 	if kafka.IsUnknownTopic(err) {
 		return // the settings were deleted with the topic
 	}
@@ -211,7 +211,7 @@ func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteR
 	if err == nil {
 		problems = c.CheckTieredStorage(name, live, nil, tiers)
 		if !hasError(problems) && !tiers.Settings.Empty() {
-			err = s.client.Change(ctx, name, tiers.Settings)
+			err = s.client.Topics.Change(ctx, name, tiers.Settings)
 		}
 	}
 

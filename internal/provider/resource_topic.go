@@ -89,7 +89,7 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	name := config.name()
 	deleted := s.topics.beginCreate(name)
 	s.replacements.remove(replacedTopic(name))
-	topic, err := s.client.Create(ctx, newTopic(config.topic()))
+	topic, err := s.client.Topics.Create(ctx, newTopic(config.topic()))
 	switch {
 	case kafka.IsTopicExists(err) && !deleted && r.mayAdopt(c, name):
 		topic, err = r.adopt(ctx, c, &config)
@@ -148,7 +148,7 @@ func (r *topicResource) mayAdopt(c *cluster, name string) bool {
 // adopt updates an existing topic to match the plan.
 func (r *topicResource) adopt(ctx context.Context, c *cluster, config *topicModel) (kafka.Topic, error) {
 	s, name := r.session, config.name()
-	live, err := s.client.Reread(ctx, name)
+	live, err := s.client.Cluster.Reread(ctx, name)
 	if err != nil {
 		return kafka.Topic{}, err
 	}
@@ -177,11 +177,11 @@ func (r *topicResource) write(ctx context.Context, name string, step plan.Step) 
 	client := r.session.client
 	switch {
 	case step.Partitions > 0:
-		return client.SetPartitions(ctx, name, step.Partitions)
+		return client.Topics.SetPartitions(ctx, name, step.Partitions)
 	case step.ReplicationFactor > 0:
-		return client.SetReplicationFactor(ctx, name, step.ReplicationFactor)
+		return client.Replicas.SetReplicationFactor(ctx, name, step.ReplicationFactor)
 	}
-	return client.Change(ctx, name, step.Settings)
+	return client.Topics.Change(ctx, name, step.Settings)
 }
 
 // Read refreshes the state from the snapshot.
@@ -317,7 +317,7 @@ func (r *topicResource) Delete(ctx context.Context, req resource.DeleteRequest, 
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 
-	if err := s.client.Delete(ctx, name); err != nil {
+	if err := s.client.Topics.Delete(ctx, name); err != nil {
 		problems := []problem.Problem{s.reporter.rejection(err, "delete", name, topicconfig.Change{})}
 		resp.Diagnostics.Append(s.reporter.report(problems, topicAttribute)...)
 		return

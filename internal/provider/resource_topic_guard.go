@@ -26,7 +26,7 @@ type topicGuard struct {
 // checkNames rejects a plan in which one resource gives up a name and another takes it. before and after are this
 // resource's prior and planned names, or "". what describes the resource in the message.
 func (g *topicGuard) checkNames(n *nameUse, what, before, after string) []problem.Problem {
-	if after == "" && (n.wasCreated(before) || g.session.client != nil && !g.session.client.Exists(before)) {
+	if after == "" && (n.wasCreated(before) || g.session.client != nil && !g.session.client.Cluster.Exists(before)) {
 		return nil // the new resource already has the topic, or it no longer exists
 	}
 	if before == after {
@@ -60,7 +60,7 @@ func (g *topicGuard) nameConflict(what, name string) []problem.Problem {
 // checkNew rejects creating a topic that already exists, unless the resource replaces or adopts it. A resource whose
 // name changes never adopts a topic.
 func (g *topicGuard) checkNew(ctx context.Context, before, after string) []problem.Problem {
-	if after == "" || after == before || g.session.client == nil || !g.session.client.Exists(after) {
+	if after == "" || after == before || g.session.client == nil || !g.session.client.Cluster.Exists(after) {
 		return nil
 	}
 	if before != "" {
@@ -99,7 +99,7 @@ type replacedTopic string
 
 // markReplacement tells the apply that the existing topic of this name belongs to a resource that is being replaced.
 func (g *topicGuard) markReplacement(ctx context.Context, name string) {
-	if client := g.session.client; client != nil && client.Exists(name) {
+	if client := g.session.client; client != nil && client.Cluster.Exists(name) {
 		g.session.replacements.add(ctx, replacedTopic(name))
 	}
 }
@@ -217,7 +217,7 @@ func (g *topicGuard) checkDeletePermission(ctx context.Context, c *cluster, name
 	}
 
 	denied := c.snapshot.Topics[name].AuthorizedOperations.Denies(kafka.OperationDelete)
-	if !denied || !s.validator.isEnabled(c) || s.client.MayDeleteAnyTopic(ctx) {
+	if !denied || !s.validator.isEnabled(c) || s.client.Permissions.MayDeleteAnyTopic(ctx) {
 		return nil
 	}
 

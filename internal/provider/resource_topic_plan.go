@@ -236,7 +236,7 @@ func (p *topicPlanner) priorTopic() *plan.Topic {
 	}
 
 	s, name := p.session, p.config.name()
-	if p.replaced || !s.settings.AdoptExisting || !s.client.Exists(name) || s.topics.wasRead(name) {
+	if p.replaced || !s.settings.AdoptExisting || !s.client.Cluster.Exists(name) || s.topics.wasRead(name) {
 		return nil
 	}
 
@@ -272,7 +272,7 @@ func (p *topicPlanner) checkReassignment(ctx context.Context) []problem.Problem 
 		return nil
 	}
 
-	reassignments, _ := s.client.Reassignments(ctx) // the principal may lack permission to list them
+	reassignments, _ := s.client.Replicas.Reassignments(ctx) // the principal may lack permission to list them
 	for _, reassignment := range reassignments[name] {
 		if target := len(reassignment.Target); int64(target) != factor {
 			return []problem.Problem{problem.Warnf("replication_factor", "Partition reassignment is still in progress",

@@ -36,17 +36,17 @@ func (v *brokerValidator) validate(ctx context.Context, c *cluster, change plan.
 func (v *brokerValidator) validateCreate(ctx context.Context, c *cluster, change plan.Change) []problem.Problem {
 	client, name := v.session.client, change.After.Name
 	isOffline := v.session.settings.PlanValidation == providerconfig.ValidateOffline
-	if isOffline || c.snapshot.ReadOnly && !client.MayWrite(ctx, name) {
+	if isOffline || c.snapshot.ReadOnly && !client.Permissions.MayWrite(ctx, name) {
 		return v.notValidated(nil)
 	}
 
-	if client.Exists(name) { // the topic is replaced
+	if client.Cluster.Exists(name) { // the topic is replaced
 		if problems := c.CheckDelete(name); hasError(problems) {
 			return problems
 		}
 	}
 
-	err := client.ValidateCreate(ctx, newTopic(change.After))
+	err := client.Topics.ValidateCreate(ctx, newTopic(change.After))
 	if err == nil || kafka.IsTopicExists(err) { // the same plan may delete the existing topic first
 		return nil
 	}
@@ -54,7 +54,7 @@ func (v *brokerValidator) validateCreate(ctx context.Context, c *cluster, change
 	// Without a visible topic, the snapshot cannot tell that the credentials are read-only.
 	var rejected *kafka.Error
 	denied := errors.As(err, &rejected) && rejected.Request == "CreateTopics" && kafka.IsAuthorization(err)
-	if denied && len(c.Topics) == 0 && !client.MayWrite(ctx, name) {
+	if denied && len(c.Topics) == 0 && !client.Permissions.MayWrite(ctx, name) {
 		return v.notValidated(nil)
 	}
 
@@ -128,11 +128,11 @@ func checkIgnoredSettings(c *cluster, change plan.Change) []problem.Problem {
 func (v *brokerValidator) validateStep(ctx context.Context, name string, step plan.Step) error {
 	switch {
 	case step.Partitions > 0:
-		return v.session.client.ValidatePartitions(ctx, name, step.Partitions)
+		return v.session.client.Topics.ValidatePartitions(ctx, name, step.Partitions)
 	case step.ReplicationFactor > 0:
-		return v.session.client.ValidateReplicas(ctx, name)
+		return v.session.client.Replicas.ValidateReplicas(ctx, name)
 	}
-	return v.session.client.ValidateChange(ctx, name, step.Settings)
+	return v.session.client.Topics.ValidateChange(ctx, name, step.Settings)
 }
 
 // validateSettings validates a config change of the tiered storage resource.
@@ -143,7 +143,7 @@ func (v *brokerValidator) validateSettings(
 		return v.notValidated(nil)
 	}
 
-	err := v.session.client.ValidateChange(ctx, name, settings)
+	err := v.session.client.Topics.ValidateChange(ctx, name, settings)
 	switch {
 	case err == nil:
 		return nil

@@ -85,11 +85,10 @@ func newSession(settings providerconfig.Settings, version string, mayBeApplying 
 		s.client = client
 	}
 
-	admin := clusterAdmin{session: s, authorizer: kafka.NewAuthorizer(s.client)}
-	accounts := kafka.NewAccounts(s.client)
+	admin := clusterAdmin{session: s}
 	s.acls = newACLManager(admin)
-	s.credentials = newCredentialManager(admin, accounts)
-	s.clientQuotas = newClientQuotaManager(admin, accounts)
+	s.credentials = newCredentialManager(admin)
+	s.clientQuotas = newClientQuotaManager(admin)
 	s.replacements = loadReplacementMarkers(settings.Kafka.Servers)
 	return s, nil
 }
@@ -109,11 +108,11 @@ func (s *session) open(ctx context.Context) (*cluster, error) {
 	}
 
 	began := time.Now()
-	snapshot, err := s.client.Snapshot(ctx)
+	snapshot, err := s.client.Cluster.Snapshot(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("reading the cluster: %w", err)
 	}
-	capabilities, err := s.client.Capabilities(ctx)
+	capabilities, err := s.client.Cluster.Capabilities(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("reading the cluster: %w", err)
 	}
@@ -167,7 +166,7 @@ func (s *session) find(ctx context.Context, c *cluster, name string) (kafka.Topi
 
 // confirmMissing returns an error unless every broker agrees that the topic does not exist.
 func (s *session) confirmMissing(ctx context.Context, name string) diag.Diagnostics {
-	err := s.client.Lookup(ctx, name)
+	err := s.client.Cluster.Lookup(ctx, name)
 	if err == nil {
 		err = errors.New("it was created while the cluster was read; run again")
 	}
@@ -175,7 +174,7 @@ func (s *session) confirmMissing(ctx context.Context, name string) diag.Diagnost
 		return diag.Diagnostics{s.reporter.unreadable(name, err)}
 	}
 
-	broker := s.client.BrokerWith(ctx, name)
+	broker := s.client.Cluster.BrokerWith(ctx, name)
 	if broker == "" {
 		return nil
 	}
@@ -194,7 +193,7 @@ func (s *session) findNow(ctx context.Context, c *cluster, name string) (kafka.T
 		return kafka.Topic{}, false, diag.Diagnostics{s.reporter.unreadable(name, err)}
 	}
 
-	topic, err := s.client.Reread(ctx, name)
+	topic, err := s.client.Cluster.Reread(ctx, name)
 	if err != nil && !kafka.IsUnknownTopic(err) {
 		return topic, false, diag.Diagnostics{s.reporter.unreadable(name, err)}
 	}
@@ -203,18 +202,18 @@ func (s *session) findNow(ctx context.Context, c *cluster, name string) (kafka.T
 
 // isReassigning reports whether a reassignment of the topic is in progress. If the request fails, it returns false.
 func (s *session) isReassigning(ctx context.Context, topic string) bool {
-	reassignments, err := s.client.Reassignments(ctx)
+	reassignments, err := s.client.Replicas.Reassignments(ctx)
 	return err == nil && len(reassignments[topic]) > 0
 }
 
 // usage returns a topic's measured size and write rate. They are for display and must not enter planned values.
 func (s *session) usage(ctx context.Context, c *cluster, topic string) storagelimit.Usage {
-	disks, err := s.client.Disks(ctx)
+	disks, err := s.client.Usage.Disks(ctx)
 	stored, listed := disks.Topics[topic]
 	if err != nil || !listed {
 		return storagelimit.Usage{}
 	}
-	return storagelimit.UsageOf(&c.Cluster, topic, stored, s.client.Offsets(ctx)[topic])
+	return storagelimit.UsageOf(&c.Cluster, topic, stored, s.client.Usage.Offsets(ctx)[topic])
 }
 
 // checkOwner rejects a setting that both resources of a topic manage, because each would undo the other.

@@ -106,8 +106,8 @@ func (l *storageLimiter) newLedger(ctx context.Context, c *cluster) *storagelimi
 
 	var measurements *storagelimit.Measurements
 	if l.usesDisks() {
-		if disks, err := client.Disks(ctx); err == nil && settings.CanMeasure(disks) {
-			measurements = &storagelimit.Measurements{Disks: disks, Offsets: client.Offsets(ctx)}
+		if disks, err := client.Usage.Disks(ctx); err == nil && settings.CanMeasure(disks) {
+			measurements = &storagelimit.Measurements{Disks: disks, Offsets: client.Usage.Offsets(ctx)}
 		}
 	}
 	return storagelimit.NewLedger(&c.Cluster, settings, measurements)
@@ -130,7 +130,7 @@ func (l *storageLimiter) checkCluster(ctx context.Context, c *cluster, growth st
 	}
 
 	problems = append(problems, storagelimit.CheckTrend(l.ledger)...)
-	if disks, err := s.client.Disks(ctx); err == nil {
+	if disks, err := s.client.Usage.Disks(ctx); err == nil {
 		limit := storagelimit.ConfiguredLimit(s.settings.Quota)
 		problems = append(problems, storagelimit.CheckCapacity(&c.Cluster, limit, disks)...)
 	}

@@ -40,7 +40,7 @@ func (l *storageLimiter) checkInputs(
 func (l *storageLimiter) checkVisibility(
 	ctx context.Context, c *cluster, prefix string, enforcement storagelimit.Enforcement,
 ) []problem.Problem {
-	describesAll, err := l.session.client.MayDescribeAll(ctx, prefix)
+	describesAll, err := l.session.client.Permissions.MayDescribeAll(ctx, prefix)
 	if err != nil {
 		return l.session.reporter.connectionFailure(err)
 	}
@@ -55,7 +55,7 @@ func (l *storageLimiter) checkDisks(ctx context.Context, enforcement storagelimi
 		return nil
 	}
 
-	disks, err := l.session.client.Disks(ctx)
+	disks, err := l.session.client.Usage.Disks(ctx)
 	return l.session.reporter.shortenRepeats(l.diskProblems(disks, err, enforcement))
 }
 

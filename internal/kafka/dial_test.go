@@ -23,7 +23,7 @@ import (
 
 // Each failure that a user can fix has its own message, and none contains a secret.
 func TestConnectError_NamesTheProblem(t *testing.T) {
-	client := &Client{config: Config{Servers: []string{"b1:9092"}, SASL: &SASL{Password: NewSecret("hunter2")}}}
+	d := &dialer{config: Config{Servers: []string{"b1:9092"}, SASL: &SASL{Password: NewSecret("hunter2")}}}
 	certificate := func(err error) error { return &tls.CertificateVerificationError{Err: err} }
 	alert := func(text string) error { return &net.OpError{Op: "remote error", Err: errors.New("tls: " + text)} }
 	expired := x509.CertificateInvalidError{Cert: &x509.Certificate{}, Reason: x509.Expired}
@@ -45,7 +45,7 @@ func TestConnectError_NamesTheProblem(t *testing.T) {
 		"Connection to Kafka timed out":                        context.DeadlineExceeded,
 		"Kafka closed the connection":                          io.EOF,
 	} {
-		failed := client.connectError("b1:9092", fmt.Errorf("unable to dial: %w", err))
+		failed := d.connectError("b1:9092", fmt.Errorf("unable to dial: %w", err))
 		if failed.Title != want || titles[want] || failed.Fix == "" || strings.Contains(failed.Error(), "hunter2") ||
 			!errors.Is(failed, err) {
 			t.Errorf("%s: %+v", want, failed)
@@ -53,19 +53,19 @@ func TestConnectError_NamesTheProblem(t *testing.T) {
 		titles[want] = true
 	}
 
-	if failed := client.connectError("b1:9092", io.EOF); strings.Contains(failed.Fix, "tls.enabled") {
+	if failed := d.connectError("b1:9092", io.EOF); strings.Contains(failed.Fix, "tls.enabled") {
 		t.Errorf("TLS is off already: %+v", failed)
 	}
 
 	expiry := time.Date(2026, time.December, 23, 0, 0, 0, 0, time.UTC)
-	client.tls = &tls.Config{Certificates: []tls.Certificate{{Leaf: &x509.Certificate{NotAfter: expiry}}}}
-	rejected := client.connectError("b1:9092", alert("expired certificate"))
+	d.tls = &tls.Config{Certificates: []tls.Certificate{{Leaf: &x509.Certificate{NotAfter: expiry}}}}
+	rejected := d.connectError("b1:9092", alert("expired certificate"))
 	if !strings.Contains(rejected.Fix, "expired on 23 December 2026") {
 		t.Errorf("%+v", rejected)
 	}
 
 	// An advertised address cannot be corrected in the provider block.
-	failed := client.connectError("10.0.0.1:9092", syscall.ECONNREFUSED)
+	failed := d.connectError("10.0.0.1:9092", syscall.ECONNREFUSED)
 	if failed.Setting != "" || !strings.Contains(failed.Fix, "advertised.listeners") {
 		t.Errorf("%+v", failed)
 	}
@@ -93,7 +93,7 @@ func TestConnect_GivesUpInTime(t *testing.T) {
 				}
 				defer client.Close()
 				began := time.Now()
-				_, err = client.Snapshot(t.Context())
+				_, err = client.Cluster.Snapshot(t.Context())
 				if took := time.Since(began); !errors.Is(err, test.err) || took < test.after || took > test.before {
 					t.Errorf("%v after %s", err, took)
 				}
@@ -103,12 +103,12 @@ func TestConnect_GivesUpInTime(t *testing.T) {
 }
 
 func TestConnectError_RecognizesWindowsSocketErrors(t *testing.T) {
-	client := &Client{}
+	d := &dialer{}
 	for windows, unix := range map[syscall.Errno]syscall.Errno{
 		10051: syscall.ENETUNREACH, 10060: syscall.ETIMEDOUT, 10061: syscall.ECONNREFUSED, 10065: syscall.EHOSTUNREACH,
 	} {
-		got := client.connectError("b1:9092", &net.OpError{Op: "dial", Err: os.NewSyscallError("connectex", windows)})
-		if want := client.connectError("b1:9092", unix); got.Title != want.Title {
+		got := d.connectError("b1:9092", &net.OpError{Op: "dial", Err: os.NewSyscallError("connectex", windows)})
+		if want := d.connectError("b1:9092", unix); got.Title != want.Title {
 			t.Errorf("error %d: got %q, want %q", windows, got.Title, want.Title)
 		}
 	}

@@ -211,28 +211,48 @@ func (e *ConnectError) Error() string { return e.Server + ": " + e.Detail }
 
 func (e *ConnectError) Unwrap() error { return e.Cause }
 
+// dialer opens connections to brokers and explains why they fail.
+type dialer struct {
+	config  Config
+	tls     *tls.Config // nil for plaintext
+	failure lastFailure
+}
+
+func newDialer(config Config) (*dialer, error) {
+	if config.TLS == nil {
+		return &dialer{config: config}, nil
+	}
+
+	secured, err := config.TLS.config()
+	if err != nil {
+		return nil, fmt.Errorf("configuring TLS: %w", err)
+	}
+
+	return &dialer{config: config, tls: secured}, nil
+}
+
 // connectError classifies a connection failure.
-func (c *Client) connectError(server string, err error) *ConnectError {
+func (d *dialer) connectError(server string, err error) *ConnectError {
 	at := slices.IndexFunc(problems, func(p Problem) bool { return p.matches(err) })
-	detail := redact(err.Error(), c.config.secrets())
+	detail := redact(err.Error(), d.config.secrets())
 	e := &ConnectError{Problem: problems[at], Server: server, Detail: detail, Cause: err}
 
 	unclassified := at == len(problems)-1
-	if unclassified && c.tls == nil { // TLS is already disabled
+	if unclassified && d.tls == nil { // TLS is already disabled
 		e.Setting, e.Fix = "bootstrap_servers", "Check that this port belongs to a Kafka listener."
 	}
-	if e.Setting == "tls.certificate_pem" && c.tls != nil && len(c.tls.Certificates) > 0 {
-		if own := c.tls.Certificates[0].Leaf; time.Now().After(own.NotAfter) {
+	if e.Setting == "tls.certificate_pem" && d.tls != nil && len(d.tls.Certificates) > 0 {
+		if own := d.tls.Certificates[0].Leaf; time.Now().After(own.NotAfter) {
 			e.Fix = "Renew the client certificate: it expired on " + own.NotAfter.Format("2 January 2006") + "."
 		}
 	}
 
-	if e.Setting == "bootstrap_servers" && !slices.Contains(c.config.Servers, server) {
+	if e.Setting == "bootstrap_servers" && !slices.Contains(d.config.Servers, server) {
 		e.Setting, e.Fix = "", "A broker advertises this address (advertised.listeners). "+
 			"Run Terraform where it can be reached, or change the address that the broker advertises."
 	}
 
-	if unclassified && c.config.Proxy != nil {
+	if unclassified && d.config.Proxy != nil {
 		// A proxy may confirm a connection first, and close it if the target turns out to be unreachable.
 		e.Fix = "First check that the proxy can resolve and reach this address. " + e.Fix
 	}
@@ -267,33 +287,33 @@ func (l *lastFailure) OnBrokerConnect(meta kgo.BrokerMetadata, _ time.Duration, 
 
 // explain returns the reason why a request got no response. A connected broker that stays silent is not a connection
 // problem.
-func (c *Client) explain(meta kgo.BrokerMetadata, err error) error {
-	last := c.failure.Load()
+func (d *dialer) explain(meta kgo.BrokerMetadata, err error) error {
+	last := d.failure.Load()
 	late := errors.Is(err, context.DeadlineExceeded)
 	switch {
 	case last != nil && (late || meta.Host == ""): // without a host, the client library reached no broker
-		return c.connectError(last.server, last.err)
+		return d.connectError(last.server, last.err)
 	case !late:
-		return c.connectError(addressOf(meta.Host, meta.Port), err)
+		return d.connectError(addressOf(meta.Host, meta.Port), err)
 	}
 
 	return err
 }
 
 // dial opens a connection and performs the TLS handshake if TLS is enabled.
-func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, error) {
-	ctx, cancel := context.WithTimeout(ctx, c.config.stepTimeout())
+func (d *dialer) dial(ctx context.Context, network, address string) (net.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, d.config.stepTimeout())
 	defer cancel()
 
-	conn, err := c.dialBroker(ctx, network, address)
+	conn, err := d.dialBroker(ctx, network, address)
 	if err != nil {
 		return nil, err
 	}
-	if c.tls == nil {
+	if d.tls == nil {
 		return conn, nil
 	}
 
-	config := c.tls.Clone()
+	config := d.tls.Clone()
 	if config.ServerName == "" {
 		config.ServerName, _, _ = net.SplitHostPort(address) // the client library passes a valid address
 	}
@@ -310,13 +330,13 @@ func (c *Client) dial(ctx context.Context, network, address string) (net.Conn, e
 type dialFunc func(ctx context.Context, network, address string) (net.Conn, error)
 
 // dialBroker opens an unencrypted connection, through the proxy if there is one.
-func (c *Client) dialBroker(ctx context.Context, network, address string) (net.Conn, error) {
-	dial := c.config.Dial
+func (d *dialer) dialBroker(ctx context.Context, network, address string) (net.Conn, error) {
+	dial := d.config.Dial
 	if dial == nil {
 		dial = dialTCP
 	}
-	if c.config.Proxy != nil {
-		return c.config.Proxy.dial(ctx, dial, network, address)
+	if d.config.Proxy != nil {
+		return d.config.Proxy.dial(ctx, dial, network, address)
 	}
 
 	return dial(ctx, network, address)
