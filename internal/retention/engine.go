@@ -73,8 +73,7 @@ func (e engine) nextRun(due, interval int64) int64 {
 }
 
 // lifecycleOf computes the lifecycle of a segment. Only an append rolls a segment by size or time
-// (LogSegment.shouldRoll),
-// so the last segment of an idle partition stays active.
+// (LogSegment.shouldRoll), so the last segment of an idle partition stays active.
 func (e engine) lifecycleOf(number int64) lifecycle {
 	l := lifecycle{number: number, at: [stepCount]int64{e.Start + number*e.activeMs, Never, Never, Never, Never}}
 	full := plus(l.at[Opened], e.activeMs)
