@@ -40,8 +40,8 @@ func TestImports_FollowLayering(t *testing.T) {
 	dec := json.NewDecoder(strings.NewReader(run(t, "go", "list", "-tags", "real", "-json", "./...")))
 	for dec.More() {
 		var p struct {
-			ImportPath                                        string
-			Imports, TestImports_FollowLayering, XTestImports []string
+			ImportPath                         string
+			Imports, TestImports, XTestImports []string
 		}
 		if err := dec.Decode(&p); err != nil {
 			t.Fatal(err)
@@ -53,7 +53,7 @@ func TestImports_FollowLayering(t *testing.T) {
 			}
 		}
 
-		for _, imported := range slices.Concat(p.TestImports_FollowLayering, p.XTestImports) {
+		for _, imported := range slices.Concat(p.TestImports, p.XTestImports) {
 			if why := importViolation(p.ImportPath, imported, true); why != "" {
 				t.Errorf("tests of %s import %s: %s", p.ImportPath, imported, why)
 			}
