@@ -44,6 +44,13 @@ func freshReal(t *testing.T, options kafkatest.RealOptions) realCluster {
 	return realCluster{Real: real, t: t, client: real.Client(t)}
 }
 
+// dedicatedReal starts a cluster that stops when the test ends. A shared one would use CPU time until the last test.
+func dedicatedReal(t *testing.T, options kafkatest.RealOptions) realCluster {
+	t.Helper()
+	real := kafkatest.StartReal(t, options)
+	return realCluster{Real: real, t: t, client: real.Client(t)}
+}
+
 // do runs a request and waits until all brokers have seen its effect.
 func (c realCluster) do(what func(ctx context.Context) error) {
 	c.t.Helper()

@@ -148,7 +148,7 @@ func TestRealAccess_LockOut(t *testing.T) {
 }
 
 func TestRealAccess_DefaultAllow(t *testing.T) {
-	real := freshReal(t, kafkatest.RealOptions{
+	real := dedicatedReal(t, kafkatest.RealOptions{
 		Security: true, Config: map[string]string{"allow.everyone.if.no.acl.found": "true"},
 	})
 	c := secureCluster{realCluster: real, RealSecurity: real.Security(t)}

@@ -124,12 +124,12 @@ var rejectedTopic = regexp.MustCompile(`Error: [^"]*? with kafkastorage_topic\.(
 func TestRealTiered_RulesMatchEachKafkaVersion(t *testing.T) {
 	for i, release := range kafkatest.RealVersions() {
 		t.Run(release, func(t *testing.T) {
-			options := realTiered
+			start, options := freshReal, realTiered
 			if i > 0 { // the shared cluster already runs the first version
-				options.Version = release
+				start, options.Version = dedicatedReal, release
 			}
 
-			c := freshReal(t, options)
+			c := start(t, options)
 			configuration, want := "", []string{}
 			for row, settings := range tieredRules {
 				name, lines := fmt.Sprintf("rule%02d", row), []string{}
