@@ -73,6 +73,7 @@ test-tofu test-tofu-1.11: tests := \
 
 test-oldest test-newest test-tofu test-tofu-1.11: test-%:
 	@.ci/terraform $* .ci/test -tags= $(tests) ./internal/provider
+	@.ci/terraform $* .ci/test -run '^TestRealMove' ./internal/provider
 
 # Any Kafka version that supports ZooKeeper works here. `make test` runs the same tests on 2.8.
 test-kafka-%:
