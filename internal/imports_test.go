@@ -93,17 +93,17 @@ func importViolation(from, imported string, test bool) string {
 	name := nameOf(from)
 	at, to := slices.Index(layers, name), slices.Index(layers, nameOf(imported))
 	if at < 0 && name != "main" && name != "internal" {
-		return "the package is not in the order"
+		return "the package is not listed in layers"
 	}
 
 	for prefix, allowed := range restrictedModules {
 		if strings.HasPrefix(imported, prefix) && !slices.Contains(allowed, name) {
-			return "only " + strings.Join(allowed, " and ") + " may"
+			return "only " + strings.Join(allowed, " and ") + " may import it"
 		}
 	}
 
 	if at >= 0 && to > at && (!test || !strings.HasSuffix(layers[to], "test")) {
-		return "it comes later in the order"
+		return "it belongs to a higher layer"
 	}
 	if test || !slices.Contains(pure, name) {
 		return ""
@@ -113,7 +113,7 @@ func importViolation(from, imported string, test bool) string {
 	if strings.Contains(first, ".") && !strings.HasPrefix(imported, module) ||
 		imported != "net/netip" && // netip only parses addresses
 			slices.ContainsFunc(impure, func(p string) bool { return strings.HasPrefix(imported+"/", p+"/") }) {
-		return "it is pure"
+		return "a pure package may not import it"
 	}
 	return ""
 }
