@@ -14,7 +14,7 @@ import (
 )
 
 // connectionProblem explains why the cluster cannot be reached or read. Connection failures are classified in
-// internal/kafka/connect.go. Provider arguments are named in the text, because Terraform would resolve an attribute
+// internal/kafka/dial.go. Provider arguments are named in the text, because Terraform would resolve an attribute
 // path against the current resource.
 func connectionProblem(err error, settings providerconfig.Settings) problem.Problem {
 	var (
