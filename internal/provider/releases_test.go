@@ -36,6 +36,7 @@ func TestReleases_UpgradePlansNoChange(t *testing.T) {
 			from, to := filepath.Join(folder, "state.json"), filepath.Join(w.Dir, "terraform.tfstate")
 			if os.Getenv("WRITE_RELEASE") == filepath.Base(folder) {
 				w.Apply(tftest.Success)
+				w.Apply(tftest.Success, "-refresh-only") // records which consents are used up
 				writeText(t, filepath.Join(folder, "acls.txt"), listACLs(t, fake))
 				from, to = to, from
 			} else {
@@ -47,6 +48,23 @@ func TestReleases_UpgradePlansNoChange(t *testing.T) {
 			w.Plan(tftest.NoChanges).Omits(t, "Warning", "changed outside")
 		})
 	}
+}
+
+// The retention was raised by hand, and a refresh has saved that. Only the private state still knows that the consent
+// to the configured value is used up.
+func TestReleases_UsedConsentStaysUsed(t *testing.T) {
+	t.Parallel()
+	const applied, raised = `"retention.ms": "604800000"`, `"retention.ms": "2592000000"`
+	folder := glob("internal/provider/testdata/releases/0.1.0-13e8850")[0]
+	fake := kafkatest.StartFake(t, tieredFake())
+	w := tftest.NewWorkspace(t, "")
+	writeExample(w, fake, readText(filepath.Join(folder, "main.tf")))
+	restoreCluster(t, w, fake, folder)
+
+	alter(t, fake, "shop.orders", map[string]string{"retention.ms": "2592000000"})
+	state := strings.Replace(readText(filepath.Join(folder, "state.json")), applied, raised, 1)
+	w.WriteFiles(map[string]string{"terraform.tfstate": state})
+	w.Plan(tftest.Failure).Contains(t, "which is used up", `"604800000 #3"`)
 }
 
 // releasedAttributes are the state attributes from which topics are restored.
