@@ -7,14 +7,10 @@ package kafka_test
 
 import (
 	"fmt"
-	"strings"
 	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
-
-	"github.com/twmb/franz-go/pkg/kgo"
-	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
@@ -29,18 +25,17 @@ func TestRealClient_SurvivesAFrozenBroker(t *testing.T) {
 	})
 
 	cluster.AwaitHealthy(t.Context(), t)
-	servers := strings.Split(cluster.Bootstrap(), ",")
-	frozen := int(activeController(t, servers)) % 3 // the zero-based index of the next node
+	frozen := cluster.Follower(t)
 	clients := map[string]*kafka.Client{}
 	for i := range 12 {
-		client := over(t, 12*time.Second, nil, servers[frozen])
+		client := over(t, 12*time.Second, nil, frozen.Address)
 		if _, err := client.Cluster.Snapshot(deadline(t, time.Minute)); err != nil {
 			t.Fatal(err)
 		}
 		clients[fmt.Sprintf("t%02d", i)] = client
 	}
 
-	if err := cluster.Nodes()[frozen].Signal(syscall.SIGSTOP); err != nil {
+	if err := frozen.Signal(syscall.SIGSTOP); err != nil {
 		t.Fatal(err)
 	}
 
@@ -57,25 +52,4 @@ func TestRealClient_SurvivesAFrozenBroker(t *testing.T) {
 	if n := failed.Load(); n > 1 {
 		t.Errorf("%d of %d clients gave up", n, len(clients))
 	}
-}
-
-// activeController returns the ID of the quorum leader. Metadata would name a random broker.
-func activeController(t *testing.T, servers []string) int32 {
-	t.Helper()
-	client, err := kgo.NewClient(kgo.SeedBrokers(servers...))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer client.Close()
-
-	request := kmsg.NewPtrDescribeQuorumRequest()
-	topic := kmsg.NewDescribeQuorumRequestTopic()
-	topic.Topic, topic.Partitions = "__cluster_metadata", []kmsg.DescribeQuorumRequestTopicPartition{{}}
-	request.Topics = append(request.Topics, topic)
-	response, err := request.RequestWith(deadline(t, time.Minute), client)
-	if err != nil || len(response.Topics) == 0 {
-		t.Fatal(err, response)
-	}
-
-	return response.Topics[0].Partitions[0].LeaderID
 }

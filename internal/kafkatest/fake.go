@@ -314,10 +314,12 @@ type Request struct {
 	// Partitions and Settings are the partition count and the setting names of a CreateTopics request.
 	Partitions int
 	Settings   []string
+	// Searches is the number of partitions that a ListOffsets request searches by timestamp.
+	Searches int
 }
 
 func (f *Fake) note(request kmsg.Request) {
-	noted := Request{Name: kmsg.NameForKey(request.Key()), ValidateOnly: validateOnly(request)}
+	noted := Request{Name: kmsg.NameForKey(request.Key()), ValidateOnly: validateOnly(request), Searches: searches(request)}
 	add := func(topic *string) {
 		if topic != nil {
 			noted.Topics = append(noted.Topics, *topic)

@@ -43,6 +43,8 @@ type RealOptions struct {
 	Racks []string
 	// Security adds TLS and SASL listeners, an authorizer and users. See [Real.Security].
 	Security bool
+	// Relayed puts a relay in front of each broker, which can shrink its disk and disturb requests. See [Relay].
+	Relayed bool
 	// Config contains broker properties for all nodes. They take precedence over all other options.
 	Config map[string]string
 }
@@ -71,6 +73,9 @@ func (o RealOptions) nodes() int { return max(1, o.Nodes) }
 
 // Real is a running cluster of Apache Kafka.
 type Real struct {
+	// Relay is nil unless the cluster is [RealOptions.Relayed].
+	Relay *Relay
+
 	opts     RealOptions
 	dir      string
 	brokers  []string
@@ -168,6 +173,9 @@ func (r *Real) Close() error {
 	if r.process != nil {
 		err = r.process.stop()
 	}
+	if r.Relay != nil {
+		r.Relay.close()
+	}
 	_ = os.RemoveAll(r.dir)
 	return err
 }
@@ -263,10 +271,20 @@ func (r *Real) configure() (files []string, err error) {
 		return nil, err
 	}
 
+	if r.opts.Relayed {
+		r.Relay = newRelay()
+	}
+
 	for n := range nodes {
 		broker := fmt.Sprintf("127.0.0.1:%d", ports[n])
 		properties := sharedProperties(r.opts)
 		properties["listeners"] = "PLAINTEXT://" + broker
+		if r.opts.Relayed {
+			if broker, err = r.Relay.serve(broker); err != nil {
+				return nil, err
+			}
+		}
+
 		properties["advertised.listeners"] = "PLAINTEXT://" + broker
 		if r.opts.ZooKeeper {
 			properties["broker.id"] = strconv.Itoa(n + 1)

@@ -9,10 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 	"testing"
-	"time"
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
@@ -233,38 +230,6 @@ func (c *RealClient) Produce(ctx context.Context, topic string, records ...strin
 		}
 	}
 	return nil
-}
-
-// WriteAged writes backdated records to a topic's first partition. Each record has its own key, and its own batch
-// because segments roll only between batches.
-func WriteAged(ctx context.Context, servers, topic string, size int, ages []time.Duration) error {
-	client, err := kgo.NewClient(
-		kgo.SeedBrokers(strings.Split(servers, ",")...), kgo.RecordPartitioner(kgo.ManualPartitioner()),
-		kgo.ProducerBatchCompression(kgo.NoCompression()), kgo.ProducerBatchMaxBytes(int32(size+500)),
-	)
-	if err != nil {
-		return err
-	}
-	defer client.Close()
-
-	records := make([]*kgo.Record, len(ages))
-	for i, age := range ages {
-		records[i] = &kgo.Record{
-			Topic: topic, Key: strconv.AppendInt(nil, int64(i), 10), Value: make([]byte, size),
-			Timestamp: time.Now().Add(-age),
-		}
-	}
-
-	return client.ProduceSync(ctx, records...).FirstErr()
-}
-
-// Every returns evenly spaced record ages that end with 0.
-func Every(step time.Duration, records int) []time.Duration {
-	ages := make([]time.Duration, records)
-	for i := range ages {
-		ages[i] = time.Duration(records-1-i) * step
-	}
-	return ages
 }
 
 // AdvanceOffsets writes records to an unused partition and deletes them, so that it is empty at a high offset.

@@ -89,6 +89,9 @@ func (r *Real) Reset(tb testing.TB) {
 	if r.opts.Security {
 		r.deleteACLs(tb)
 	}
+	if r.opts.Relayed {
+		r.Relay.SetDisks(0, 0)
+	}
 
 	client := newClient(tb, r.brokers)
 	if err := poll(requestTimeout, func() (bool, error) {

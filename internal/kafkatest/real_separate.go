@@ -9,11 +9,14 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
 // Separate is a real cluster with one process per node, so that nodes can be restarted individually. It has no policy.
@@ -24,6 +27,9 @@ type Separate struct {
 
 // SeparateNode is one node of a [Separate] cluster.
 type SeparateNode struct {
+	// Address is that of its plaintext listener.
+	Address string
+
 	arguments []string
 	dir       string
 	process   *realProcess
@@ -55,7 +61,7 @@ func StartSeparate(tb testing.TB, opts RealOptions) *Separate {
 	cluster := clusterID()
 	var starts sync.WaitGroup // nodes start concurrently because each waits for the quorum
 	for i, file := range files {
-		node := &SeparateNode{dir: filepath.Join(s.dir, fmt.Sprint("node-", i+1))}
+		node := &SeparateNode{Address: s.brokers[i], dir: filepath.Join(s.dir, fmt.Sprint("node-", i+1))}
 		// Allow enough time for a controlled shutdown.
 		node.arguments = append([]string{"-Dkafkastorage.stop.seconds=10"},
 			javaArguments(classPath, opts, cluster, []string{file})...)
@@ -84,6 +90,27 @@ func StartSeparate(tb testing.TB, opts RealOptions) *Separate {
 
 // Nodes returns the nodes, sorted by ID.
 func (s *Separate) Nodes() []*SeparateNode { return s.nodes }
+
+// ActiveController returns the leader of the metadata quorum. Metadata would name a random broker.
+func (s *Separate) ActiveController(tb testing.TB) *SeparateNode {
+	tb.Helper()
+	topic := kmsg.NewDescribeQuorumRequestTopic()
+	topic.Topic, topic.Partitions = "__cluster_metadata", []kmsg.DescribeQuorumRequestTopicPartition{{}}
+	request := kmsg.NewPtrDescribeQuorumRequest()
+	request.Topics = append(request.Topics, topic)
+
+	response, err := request.RequestWith(tb.Context(), newClient(tb, s.brokers))
+	if err != nil || len(response.Topics) == 0 {
+		tb.Fatal(err, response)
+	}
+	return s.nodes[response.Topics[0].Partitions[0].LeaderID-1]
+}
+
+// Follower returns a node that is not the active controller.
+func (s *Separate) Follower(tb testing.TB) *SeparateNode {
+	tb.Helper()
+	return s.nodes[(slices.Index(s.nodes, s.ActiveController(tb))+1)%len(s.nodes)]
+}
 
 // Start starts a node with its existing data and waits until it is ready. It retries if a client connection temporarily
 // occupies the port.

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -28,7 +29,7 @@ func tieredProperties(tier string) map[string]string {
 	const rlmm = "rlmm.config.remote.log.metadata."
 	return map[string]string{
 		"remote.log.storage.system.enable":          "true",
-		"remote.log.storage.manager.class.name":     remote + "storage.LocalTieredStorage",
+		"remote.log.storage.manager.class.name":     "kafkastorage.RemoteTier",
 		"remote.log.storage.manager.impl.prefix":    "rsm.config.",
 		"rsm.config.dir":                            tier,
 		"remote.log.metadata.manager.class.name":    remote + "metadata.storage.TopicBasedRemoteLogMetadataManager",
@@ -43,6 +44,16 @@ func tieredProperties(tier string) map[string]string {
 		"log.retention.check.interval.ms":         "500",
 		"log.segment.delete.delay.ms":             "200",
 	}
+}
+
+// OpenedSegments returns how often the brokers have opened a remote segment.
+func (r *Real) OpenedSegments(tb testing.TB) int {
+	tb.Helper()
+	count, err := strconv.Atoi(string(r.callControl(tb, "/opened", "")))
+	if err != nil {
+		tb.Fatal(err)
+	}
+	return count
 }
 
 // Offsets are the boundaries of a partition's local and remote logs.

@@ -45,7 +45,9 @@ type Disturbance struct {
 	Topic string
 	// ValidateOnly restricts the fault to validate-only requests, and Writes to all others.
 	Writes, ValidateOnly bool
-	How                  How
+	// Searches restricts the fault to ListOffsets requests that search by timestamp.
+	Searches bool
+	How      How
 	// By is the duration of a Delay or a Stall.
 	By time.Duration
 	// Skip is the number of matching requests to let through first.
@@ -57,10 +59,7 @@ type Disturbance struct {
 // Disturb installs a network fault. The returned function removes it and reports how many requests it affected.
 func (f *Fake) Disturb(tb testing.TB, d Disturbance) (remove func() (hits int)) {
 	tb.Helper()
-	if d.Request == "" {
-		return f.wire.add(anyRequest, d)
-	}
-	return f.wire.add(int16(requestKey(tb, d.Request)), d)
+	return f.wire.disturb(tb, d)
 }
 
 const anyRequest = -1
@@ -104,18 +103,26 @@ type disturbance struct {
 	removed    bool
 }
 
-func (w *wire) add(key int16, d Disturbance) func() int {
+// disturb installs a fault, which ends with the test at the latest.
+func (w *wire) disturb(tb testing.TB, d Disturbance) (remove func() (hits int)) {
+	tb.Helper()
+	added := &disturbance{Disturbance: d, key: anyRequest}
+	if d.Request != "" {
+		added.key = int16(requestKey(tb, d.Request))
+	}
+
 	w.mu.Lock()
 	defer w.mu.Unlock()
-
-	added := &disturbance{Disturbance: d, key: key}
 	w.list = append(w.list, added)
-	return func() int {
+
+	remove = func() int {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		added.removed = true
 		return added.hits
 	}
+	tb.Cleanup(func() { remove() })
+	return remove
 }
 
 // faultFor returns the fault for a request frame, or nil.
@@ -131,7 +138,8 @@ func (w *wire) faultFor(address string, frame []byte) *disturbance {
 			continue
 		}
 
-		if request := parse(frame); request != nil && !matchesMode(request, d.Writes, d.ValidateOnly) {
+		request := parse(frame)
+		if request != nil && !matchesMode(request, d.Writes, d.ValidateOnly) || d.Searches && searches(request) == 0 {
 			continue
 		}
 
@@ -178,6 +186,20 @@ func parse(frame []byte) kmsg.Request {
 func validateOnly(request kmsg.Request) bool {
 	flag := reflect.ValueOf(request).Elem().FieldByName("ValidateOnly")
 	return flag.IsValid() && flag.Bool()
+}
+
+// searches returns the number of partitions that a request searches by timestamp.
+func searches(request kmsg.Request) (count int) {
+	if list, ok := request.(*kmsg.ListOffsetsRequest); ok {
+		for _, topic := range list.Topics {
+			for _, partition := range topic.Partitions {
+				if partition.Timestamp >= 0 {
+					count++
+				}
+			}
+		}
+	}
+	return count
 }
 
 // listen opens an intercepting listener for the cluster.

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The control endpoints with which a test sets the capacity and reads the policy's totals. */
+/** The control endpoints with which a test sets the capacity, and reads the policy's and the remote tier's totals. */
 final class Control {
     private Control() {
     }
@@ -27,6 +27,7 @@ final class Control {
                 String[] words = body.split(" ");
                 return ReservedStorage.judgePartitions(words[0], Integer.parseInt(words[1]));
             },
+            "/opened", body -> Long.toString(RemoteTier.openedSegments()),
             "/settled", body -> {
                 Nodes.awaitMetadata();
                 return "{}";

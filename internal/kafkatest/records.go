@@ -1,0 +1,53 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package kafkatest
+
+import (
+	"context"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kgo"
+)
+
+// WriteAged is [WriteAgedTo] for a topic's first partition.
+func WriteAged(ctx context.Context, servers, topic string, size int, ages []time.Duration) error {
+	return WriteAgedTo(ctx, servers, topic, 1, size, ages)
+}
+
+// WriteAgedTo writes backdated records to each of a topic's first partitions. A negative age dates a record ahead. Each
+// record has its own key, and its own batch because segments roll only between batches.
+func WriteAgedTo(ctx context.Context, servers, topic string, partitions, size int, ages []time.Duration) error {
+	client, err := kgo.NewClient(
+		kgo.SeedBrokers(strings.Split(servers, ",")...), kgo.RecordPartitioner(kgo.ManualPartitioner()),
+		kgo.ProducerBatchCompression(kgo.NoCompression()), kgo.ProducerBatchMaxBytes(int32(size+500)),
+	)
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+
+	now, value := time.Now(), make([]byte, size)
+	var records []*kgo.Record
+	for i, age := range ages {
+		for partition := range int32(partitions) {
+			records = append(records, &kgo.Record{
+				Topic: topic, Partition: partition, Key: strconv.AppendInt(nil, int64(i), 10), Value: value,
+				Timestamp: now.Add(-age),
+			})
+		}
+	}
+
+	return client.ProduceSync(ctx, records...).FirstErr()
+}
+
+// Every returns evenly spaced record ages that end with 0.
+func Every(step time.Duration, records int) []time.Duration {
+	ages := make([]time.Duration, records)
+	for i := range ages {
+		ages[i] = time.Duration(records-1-i) * step
+	}
+	return ages
+}
