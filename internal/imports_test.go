@@ -17,9 +17,8 @@ const module = "github.com/kafkastorage/terraform-provider-kafkastorage"
 // and the values of package platform.
 var layers = []string{
 	"saturating", "units", "problem", "topicconfig", "reservation", "measurement", "placement", "retention", "platform",
-	"access", "plan", "storagelimit", "report", "kafka", "tfvalue", "functions", "providerconfig", "server", "tfrun",
-	"accounts",
-	"provider", "kafkatest", "tftest", "cmd",
+	"access", "plan", "traffic", "storagelimit", "report", "kafka", "tfvalue", "functions", "providerconfig", "server",
+	"tfrun", "accounts", "provider", "kafkatest", "tftest", "cmd",
 }
 
 // pure packages are deterministic: they use no Kafka client, Terraform, clock or I/O.

@@ -22,6 +22,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
 // All topics get the same backdated traffic: 50 records a day for 6 days. The projected size after a change can
@@ -228,7 +229,7 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 		cluster := plan.Cluster{Topics: map[string]plan.State{name: {
 			Partitions: 1, ReplicationFactor: 3, Settings: topic.settings.Over(topicconfig.KafkaDefaults()),
 		}}}
-		usage := storagelimit.UsageOf(&cluster, name, disks.Topics[name], offsets[name])
+		usage := traffic.UsageOf(&cluster, name, disks.Topics[name], offsets[name])
 		recent := slices.DeleteFunc(slices.Clone(topic.ages), func(age time.Duration) bool { return age > week })
 		period := min(topic.ages[0], week)
 		near(name+": bytes per second", usage.BytesPerSecond, float64(len(recent)*recordBytes)/period.Seconds())

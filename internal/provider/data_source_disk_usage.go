@@ -18,6 +18,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
 var _ datasource.DataSourceWithConfigure = (*diskUsageDataSource)(nil)
@@ -58,7 +59,7 @@ type usageModel struct {
 	SettlesAtBytes           types.Int64 `tfsdk:"settles_at_bytes"`
 }
 
-func newUsageModel(usage storagelimit.Usage) usageModel {
+func newUsageModel(usage traffic.Usage) usageModel {
 	return usageModel{
 		DiskBytes:                types.Int64PointerValue(usage.DiskBytes),
 		RemoteBytes:              types.Int64PointerValue(usage.RemoteBytes),

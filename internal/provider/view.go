@@ -17,6 +17,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfrun"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
 // view is the cluster as data sources see it: the snapshot, with the topics that this process has changed read again.
@@ -151,12 +152,12 @@ func measureTopics(ctx context.Context, c *plan.Cluster, source usageSource) top
 	return topicUsage{c.AtDiskUsage(disks.UsedPercent()), measured}
 }
 
-func (u topicUsage) of(topic string) storagelimit.Usage {
+func (u topicUsage) of(topic string) traffic.Usage {
 	stored, listed := u.Disks.Topics[topic]
 	if !listed {
-		return storagelimit.Usage{}
+		return traffic.Usage{}
 	}
-	return storagelimit.UsageOf(u.cluster, topic, stored, u.Offsets[topic])
+	return traffic.UsageOf(u.cluster, topic, stored, u.Offsets[topic])
 }
 
 // checkRates warns if the offsets of some of the topics could not be read.

@@ -39,7 +39,7 @@ func (b *booking) addedPartitions() int64 { return max(0, b.partitions-b.topic.s
 
 // projection is the topic with its planned settings.
 func (b *booking) projection(c *plan.Cluster) projection {
-	return b.topic.project(boundsOf(c, b.state), b.change.DeclaredRate)
+	return b.topic.project(c.BoundsOf(b.state), b.change.DeclaredRate)
 }
 
 // addedToTopic is like addedPartitions, but also for a topic that max_partitions does not cover.
@@ -89,18 +89,18 @@ func (t comparison) loadOn(on *constraint, raisesRate bool) load {
 // other changes in the plan.
 func (l *Ledger) evaluate(t *topic, change Proposal) *booking {
 	b := &booking{topic: t, change: change, state: t.state}
-	atDeclared := t.project(t.bounds, change.DeclaredRate)
-	raisesRate := l.projects() && change.RaisesRate && atDeclared.shortfall.expected > 0
+	atDeclared := t.project(t.Bounds, change.DeclaredRate)
+	raisesRate := l.projects() && change.RaisesRate && atDeclared.shortfall.Expected > 0
 
 	var all footprints
-	all.before = l.withReservation(t, t.bounds, atDeclared.current())
+	all.before = l.withReservation(t, t.Bounds, atDeclared.current())
 	all.current = all.before
 	if !change.KeepsSettings && change.DeclaredRate > 0 { // the declared rate applies to the planned settings
-		all.current = l.withReservation(t, t.bounds, t.project(t.bounds, 0).current())
+		all.current = l.withReservation(t, t.Bounds, t.project(t.Bounds, 0).current())
 	}
 
 	total := comparison{
-		current: l.counted(t.bounds, t.reserved, all.current), before: l.counted(t.bounds, t.reserved, all.before),
+		current: l.counted(t.Bounds, t.reserved, all.current), before: l.counted(t.Bounds, t.reserved, all.before),
 	}
 	if !t.exists {
 		total.current = exactly(t.storedBytes()) // the topic is hidden
@@ -126,14 +126,14 @@ func (l *Ledger) evaluate(t *topic, change Proposal) *booking {
 
 // bookState returns the footprint of one planned state, and what it counts in total.
 func (l *Ledger) bookState(b *booking, before footprint, state plan.State) (footprint, size) {
-	t, after := b.topic, boundsOf(l.cluster, state)
+	t, after := b.topic, l.cluster.BoundsOf(state)
 	p := t.project(after, b.change.DeclaredRate)
 	planned := p.planned(before, b.change.Replaces)
 	counted := l.counted(after, l.bookReservation(b, state, after, p.isKnown), planned)
 
 	if p.isGuess() {
 		planned.added = l.estimate(after)
-		for id := range min(after.partitions, before.partitions) {
+		for id := range min(after.Partitions, before.partitions) {
 			planned.existing[id] = planned.existing[id].atLeast(planned.added)
 		}
 		b.isEstimate = true
@@ -181,7 +181,7 @@ func (l *Ledger) bookPartitions(b *booking, planned int64) {
 }
 
 // bookReservation applies the reserved-size rule to a planned state, and returns the reservation that counts.
-func (l *Ledger) bookReservation(b *booking, state plan.State, after bounds, hasRate bool) reservation.Amount {
+func (l *Ledger) bookReservation(b *booking, state plan.State, after plan.Bounds, hasRate bool) reservation.Amount {
 	t := b.topic
 	if l.isMeasured() || !l.cluster.Counts(t.name) {
 		return reservation.Unbounded
@@ -189,12 +189,12 @@ func (l *Ledger) bookReservation(b *booking, state plan.State, after bounds, has
 
 	planned, isBounded := reserve(l.cluster, state).Bounded()
 	_, wasBounded := t.reserved.Bounded()
-	_, expires := after.retentionMs.Bounded()
+	_, expires := after.RetentionMs.Bounded()
 	isProjected := l.projects() && hasRate && expires
 
 	switch {
 	case !isBounded:
-		asksForMore := wasBounded || after.hasMoreReplicasThan(t.bounds)
+		asksForMore := wasBounded || after.HasMoreReplicasThan(t.Bounds)
 		b.unbounded = b.unbounded || asksForMore && !isProjected
 	case !l.countsReservation(t, after):
 		b.firstReservation = max(b.firstReservation, planned)
@@ -206,13 +206,13 @@ func (l *Ledger) bookReservation(b *booking, state plan.State, after bounds, has
 }
 
 // countsReservation is false for a topic's first size limit, unless it comes with new replicas on real disks.
-func (l *Ledger) countsReservation(t *topic, after bounds) bool {
+func (l *Ledger) countsReservation(t *topic, after plan.Bounds) bool {
 	_, wasBounded := t.reserved.Bounded()
-	return wasBounded || l.projects() && after.hasMoreReplicasThan(t.bounds)
+	return wasBounded || l.projects() && after.HasMoreReplicasThan(t.Bounds)
 }
 
 // counted is what a topic counts in total: its reservation if that bounds it, and otherwise its projected size.
-func (l *Ledger) counted(b bounds, reserved reservation.Amount, f footprint) size {
+func (l *Ledger) counted(b plan.Bounds, reserved reservation.Amount, f footprint) size {
 	if l.isMeasured() {
 		total := f.total()
 		total.reserved = 0
@@ -220,7 +220,7 @@ func (l *Ledger) counted(b bounds, reserved reservation.Amount, f footprint) siz
 	}
 
 	bytes, isBounded := reserved.Bounded()
-	staysWithinReservation := isBounded && !b.compactsOnly
+	staysWithinReservation := isBounded && !b.CompactsOnly
 	if !l.projects() || staysWithinReservation {
 		return exactly(bytes)
 	}
@@ -228,14 +228,14 @@ func (l *Ledger) counted(b bounds, reserved reservation.Amount, f footprint) siz
 }
 
 // withReservation adds what each replica reserves on its disk. That omits the index files, which are sparse.
-func (l *Ledger) withReservation(t *topic, b bounds, f footprint) footprint {
+func (l *Ledger) withReservation(t *topic, b plan.Bounds, f footprint) footprint {
 	if l.isMeasured() || !l.cluster.Counts(t.name) || !l.countsReservation(t, b) {
 		return f
 	}
 
-	f.added.reserved = b.maxSize()
+	f.added.reserved = b.MaxBytes()
 	for id := range min(f.partitions, int64(len(f.existing))) {
-		f.existing[id].reserved = b.maxSize()
+		f.existing[id].reserved = b.MaxBytes()
 	}
 	return f
 }
@@ -246,21 +246,21 @@ const estimatePercent = smallPlanPercent
 
 // estimate is the size of each replica of a topic without a history. The topic is expected to become an average one,
 // up to [estimatePercent]. In the worst case, it fills its size limit.
-func (l *Ledger) estimate(b bounds) size {
-	bytes := l.averageTopicBytes / b.partitions
-	if b.hasSizeLimit() {
-		bytes = min(bytes, b.maxSize())
+func (l *Ledger) estimate(b plan.Bounds) size {
+	bytes := l.averageTopicBytes / b.Partitions
+	if b.HasSizeLimit() {
+		bytes = min(bytes, b.MaxBytes())
 	}
 
-	for _, a := range l.disks.spread(0, b.partitions, b.replicas) {
+	for _, a := range l.disks.spread(0, b.Partitions, b.Replicas) {
 		bytes = min(bytes, percentOf(a.on.size, estimatePercent)/max(a.Most, 1))
 	}
 	if l.isMeasured() && l.settings.HasCapacity() {
-		bytes = min(bytes, percentOf(l.settings.CapacityBytes, estimatePercent)/b.partitions/b.replicas)
+		bytes = min(bytes, percentOf(l.settings.CapacityBytes, estimatePercent)/b.Partitions/b.Replicas)
 	}
 
 	s := exactly(bytes)
-	s.worst = max(bytes, b.maxSize())
+	s.worst = max(bytes, b.MaxBytes())
 	return s
 }
 
@@ -272,7 +272,7 @@ func (l *layout) countsOf(b *booking) demand {
 
 	one := exactly(wholeReplica)
 	current := footprint{
-		partitions: b.topic.state.Partitions, replicas: b.topic.bounds.replicas,
+		partitions: b.topic.state.Partitions, replicas: b.topic.Bounds.Replicas,
 		existing: slices.Repeat([]size{one}, int(b.topic.state.Partitions)), added: one,
 	}
 

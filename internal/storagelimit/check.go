@@ -63,7 +63,7 @@ func (c Checker) isStrict() bool { return c.Enforcement == Strict && !c.AfterFir
 
 // isUndeclared reports whether a topic counts with a guess that nothing bounds.
 func (l *Ledger) isUndeclared(b *booking) bool {
-	return l.projects() && b.isEstimate && b.reserved == 0 && !boundsOf(l.cluster, b.state).hasSizeLimit()
+	return l.projects() && b.isEstimate && b.reserved == 0 && !l.cluster.BoundsOf(b.state).HasSizeLimit()
 }
 
 // exceededBy returns the most critical of the constraints that are exceeded and that a topic adds to, or nil.

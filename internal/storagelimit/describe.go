@@ -35,7 +35,7 @@ func describeReserved(l *Ledger, b *booking) string {
 		text += fmt.Sprintf(", but only %s is available.", readable(available))
 	}
 
-	if boundsOf(l.cluster, b.state).compactsOnly && b.reserved >= b.total.expected {
+	if l.cluster.BoundsOf(b.state).CompactsOnly && b.reserved >= b.total.expected {
 		rule := l.cluster.Platform.Reservation
 		text += fmt.Sprintf(" A compacted topic reserves %s for each partition", readable(rule.CompactedBytes))
 		if rule.CountsReplicas {
@@ -48,7 +48,7 @@ func describeReserved(l *Ledger, b *booking) string {
 
 // describeRate names the rate if it determines the topic's size.
 func describeRate(l *Ledger, b *booking) string {
-	expected := b.projection(l.cluster).total.expected
+	expected := b.projection(l.cluster).total.Expected
 	if expected == 0 || !l.projects() || b.reserved >= max(b.total.expected, 1) {
 		return ""
 	}
@@ -149,7 +149,7 @@ func describeUnbounded(l *Ledger, b *booking) string {
 		}
 	}
 
-	if _, expires := boundsOf(l.cluster, b.state).retentionMs.Bounded(); expires && l.projects() {
+	if _, expires := l.cluster.BoundsOf(b.state).RetentionMs.Bounded(); expires && l.projects() {
 		fix += "\nFor time-based retention, set the topic's " + topicconfig.Throughput +
 			` instead, or accounting = "measured" in storage_quota.`
 	}

@@ -164,18 +164,18 @@ func (l load) uncertainty() int64 { return max(0, l.worst-l.expected) }
 func whyUncertain(l *Ledger, on *constraint, b *booking) string {
 	p := b.projection(l.cluster)
 	planned, r := p.with, p.total
-	spread := l.disks.spread(b.topic.state.Partitions, b.addedToTopic(), planned.replicas)
+	spread := l.disks.spread(b.topic.state.Partitions, b.addedToTopic(), planned.Replicas)
 	isUneven := slices.ContainsFunc(spread, func(a allotment) bool { return a.on == on && a.Most > a.Least })
 
 	switch {
 	case on.isScaled() && (on.expected.exceeds(on.full) || !on.worst.exceeds(on.limit)):
 		return "It only fits if the disks grow to capacity_bytes. Unless they scale automatically, lower its " +
 			"retention, and set capacity_bytes to their size."
-	case !p.isKnown && b.reserved == 0 && planned.hasSizeLimit():
+	case !p.isKnown && b.reserved == 0 && planned.HasSizeLimit():
 		return "It may fill its size limit. " + whyUnmeasured(b.topic)
-	case r.high > r.expected+r.expected/10 && b.reserved == 0:
+	case r.High > r.Expected+r.Expected/10 && b.reserved == 0:
 		return fmt.Sprintf("It is expected at %s, but its records also show %s. To allow for that, choose a "+
-			"shorter retention or set a size limit.", perSecond(r.expected), perSecond(r.high))
+			"shorter retention or set a size limit.", perSecond(r.Expected), perSecond(r.High))
 	case isUneven:
 		return "Kafka may place more of its replicas there than elsewhere, regardless of free space. Make them " +
 			"smaller, or reassign them after the apply."

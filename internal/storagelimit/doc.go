@@ -13,6 +13,6 @@
 // turns a topic into an expected and a worst amount on each of them, the amounts add up, and one function judges the
 // sums. Resources, data sources, suggestions and the provider's own placement all read those same constraints.
 //
-// To follow a change, read rate.go (how fast a partition is written), topic.go (how large its replicas become),
-// booking.go (what the topic counts), demand.go (where it counts) and constraint.go (the verdict).
+// Package traffic says how fast a partition is written. To follow a change from there, read topic.go (how large its
+// replicas become), booking.go (what the topic counts), demand.go (where it counts) and constraint.go (the verdict).
 package storagelimit

@@ -6,5 +6,5 @@ package storagelimit
 // RatesOf returns a planned topic's rates in bytes per day.
 func (l *Ledger) RatesOf(topic string) (expected, high int64) {
 	total := l.bookings[topic].projection(l.cluster).total
-	return total.expected, total.high
+	return total.Expected, total.High
 }

@@ -60,9 +60,9 @@ func (c Proposal) merge(other Proposal) Proposal {
 func (c Proposal) AsksForStorage(cluster *plan.Cluster) bool {
 	live, exists := cluster.Topics[c.Topic]
 	return slices.ContainsFunc(c.States, func(state plan.State) bool {
-		before, after := boundsOf(cluster, live), boundsOf(cluster, state)
-		addsLimits := after.hasSizeLimit() && after.partitions > before.partitions
-		return !exists || after.retainsMoreThan(before) || after.replicas > before.replicas || addsLimits
+		before, after := cluster.BoundsOf(live), cluster.BoundsOf(state)
+		addsLimits := after.HasSizeLimit() && after.Partitions > before.Partitions
+		return !exists || after.RetainsMoreThan(before) || after.Replicas > before.Replicas || addsLimits
 	})
 }
 
@@ -77,7 +77,7 @@ func (c Proposal) MayGrow(cluster *plan.Cluster) bool {
 		before, wasBounded := reserve(cluster, live).Bounded()
 		after, isBounded := reserve(cluster, state).Bounded()
 		reservesMore := wasBounded && (after > before || !isBounded)
-		return reservesMore || boundsOf(cluster, state).mayGrowFrom(boundsOf(cluster, live))
+		return reservesMore || cluster.BoundsOf(state).MayGrowFrom(cluster.BoundsOf(live))
 	})
 }
 

@@ -103,7 +103,7 @@ func (s search) options() string {
 // bytesSetting formats a size limit. If the rate is known, it says how long an average partition then keeps records.
 func (s search) bytesSetting(state plan.State, key string, bytes int64) string {
 	text, b := readable(bytes), s.booking
-	perDay := b.projection(s.ledger.cluster).total.expected / max(state.Partitions, 1)
+	perDay := b.projection(s.ledger.cluster).total.Expected / max(state.Partitions, 1)
 	keptMs := saturating.MulDiv(bytes, units.DayMs, perDay)
 
 	if s.ledger.projects() && perDay > 0 && keptMs < retention.HorizonMs {
@@ -188,10 +188,10 @@ func (s search) isTooMuch(trial *booking, own load) bool {
 
 // copiesWhatItDeletes reports whether a change adds replicas and also lowers the retention of stored records.
 func (s search) copiesWhatItDeletes() bool {
-	t, after := s.booking.topic, boundsOf(s.ledger.cluster, s.booking.state)
-	keepsLess := t.bounds.retentionMs.Exceeds(after.retentionMs) ||
-		t.bounds.retentionBytes.Exceeds(after.retentionBytes)
-	copiesRecords := t.exists && t.stored.ReplicaBytes > 0 && after.replicas > t.bounds.replicas
+	t, after := s.booking.topic, s.ledger.cluster.BoundsOf(s.booking.state)
+	keepsLess := t.Bounds.RetentionMs.Exceeds(after.RetentionMs) ||
+		t.Bounds.RetentionBytes.Exceeds(after.RetentionBytes)
+	copiesRecords := t.exists && t.Stored.ReplicaBytes > 0 && after.Replicas > t.Bounds.Replicas
 	return s.ledger.projects() && copiesRecords && keepsLess
 }
 
@@ -200,8 +200,8 @@ func (s search) fewerPartitions() (int64, bool) {
 	least := s.booking.topic.state.Partitions + 1 // Kafka cannot remove partitions
 
 	// Without a size limit, fewer partitions only save parts of segments, unless the service waits until they are full.
-	planned := boundsOf(l.cluster, state)
-	saves := planned.hasSizeLimit() || planned.Cleanup.KeepsActiveSegment || s.booking.reserved > 0
+	planned := l.cluster.BoundsOf(state)
+	saves := planned.HasSizeLimit() || planned.Cleanup.KeepsActiveSegment || s.booking.reserved > 0
 	if !saves && exceededBy(s.booking, replicaCount) == nil {
 		return 0, false
 	}
@@ -231,7 +231,7 @@ func (s search) morePartitions() (string, bool) {
 	}
 
 	key, most, ok := s.retentionBytes(state)
-	limit, hasLimit := boundsOf(l.cluster, state).retentionBytes.Bounded()
+	limit, hasLimit := l.cluster.BoundsOf(state).RetentionBytes.Bounded()
 	if !ok || !hasLimit {
 		return "", false
 	}
@@ -247,9 +247,9 @@ func (s search) retentionMs() (key string, ms int64, ok bool) {
 		return "", 0, false
 	}
 
-	planned := boundsOf(s.ledger.cluster, state)
+	planned := s.ledger.cluster.BoundsOf(state)
 	switch {
-	case planned.compactsOnly:
+	case planned.CompactsOnly:
 		key = topicconfig.MinCompactionLagMs
 	case planned.Rules.Tiered:
 		key = topicconfig.LocalRetentionMs
@@ -257,7 +257,7 @@ func (s search) retentionMs() (key string, ms int64, ok bool) {
 		key = topicconfig.RetentionMs
 	}
 
-	most, expires := planned.retentionMs.Bounded()
+	most, expires := planned.RetentionMs.Bounded()
 	if !expires {
 		most = retention.HorizonMs
 	}
@@ -282,7 +282,7 @@ func (s search) retentionBytes(state plan.State) (key string, bytes int64, ok bo
 		return key, 0, false
 	}
 
-	if !boundsOf(c, state).hasSizeLimit() {
+	if !c.BoundsOf(state).HasSizeLimit() {
 		most /= 2
 	}
 	key, bytes, ok = c.SuggestedRetention(state, func(_ string, bytes int64) bool { return bytes <= roundDown(most) })

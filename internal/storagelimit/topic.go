@@ -11,6 +11,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
@@ -26,27 +27,27 @@ type topic struct {
 	exists   bool // it is in the snapshot; otherwise it is new, or hidden from the principal
 	state    plan.State
 	reserved reservation.Amount
-	topicLog
+	traffic.Log
 }
 
 func newTopic(c *plan.Cluster, name string, m Measurements) *topic {
-	t := &topic{name: name, topicLog: topicLog{stored: m.Disks.Topics[name], partitions: m.Offsets[name]}}
+	t := &topic{name: name, Log: traffic.Log{Stored: m.Disks.Topics[name], Offsets: m.Offsets[name]}}
 	if t.state, t.exists = c.Topics[name]; !t.exists {
 		return t
 	}
 
 	reassigned := t.state // during a reassignment, old and new replicas both use storage
 	reassigned.ReplicationFactor = max(t.state.ReplicationFactor, t.state.MaxReplicas)
-	t.bounds, t.reserved = boundsOf(c, t.state), reserve(c, reassigned)
+	t.Bounds, t.reserved = c.BoundsOf(t.state), reserve(c, reassigned)
 	return t
 }
 
 // storedBytes is the topic's size on the brokers, over all replicas.
 func (t *topic) storedBytes() int64 {
 	if t.exists {
-		return saturating.Mul(t.stored.ReplicaBytes, t.bounds.replicas)
+		return saturating.Mul(t.Stored.ReplicaBytes, t.Bounds.Replicas)
 	}
-	return saturating.Mul(t.stored.ReplicaBytes, t.stored.Replicas)
+	return saturating.Mul(t.Stored.ReplicaBytes, t.Stored.Replicas)
 }
 
 // size is what a replica, or a sum of replicas, needs.
@@ -111,43 +112,43 @@ func (f footprint) total() size {
 // projection computes the sizes of a topic with some settings, at its measured and declared rate.
 type projection struct {
 	*topic
-	with  bounds
-	rates []rate // measured, by partition; nil if they are unknown
+	with  plan.Bounds
+	rates []traffic.Rate // measured, by partition; nil if they are unknown
 	// total is the rate of the whole topic. shortfall is the part of it that only the declared rate adds, and is spread
 	// evenly over the partitions.
-	total, shortfall rate
+	total, shortfall traffic.Rate
 	isKnown          bool
 }
 
-func (t *topic) project(with bounds, declaredPerSecond int64) projection {
+func (t *topic) project(with plan.Bounds, declaredPerSecond int64) projection {
 	// The expected rate can be higher for a shorter retention, which must not turn a reduction into growth.
-	retentionMs := t.bounds.retentionMs
-	if with.retainsMoreThan(t.bounds) {
-		retentionMs = with.retentionMs
+	retentionMs := t.Bounds.RetentionMs
+	if with.RetainsMoreThan(t.Bounds) {
+		retentionMs = with.RetentionMs
 	}
 
 	p := projection{topic: t, with: with}
 	if t.exists {
-		p.rates = t.rates(retentionMs)
+		p.rates = t.Rates(retentionMs)
 	}
 	for _, r := range p.rates {
-		p.total = p.total.plus(r)
+		p.total = p.total.Plus(r)
 	}
 
 	declared := saturating.Mul(declaredPerSecond, units.SecondsPerDay)
-	p.shortfall = rate{max(0, declared-p.total.expected), max(0, declared-p.total.high)}
-	p.total, p.isKnown = p.total.plus(p.shortfall), p.rates != nil || declared > 0
+	p.shortfall = traffic.Rate{Expected: max(0, declared-p.total.Expected), High: max(0, declared-p.total.High)}
+	p.total, p.isKnown = p.total.Plus(p.shortfall), p.rates != nil || declared > 0
 	return p
 }
 
 // isGuess reports whether the topic counts like an average one, because nothing tells how fast it will be written.
 func (p projection) isGuess() bool {
-	return !p.isKnown && (!p.exists || p.isHardlyWritten() && p.with.retainsMoreThan(p.bounds))
+	return !p.isKnown && (!p.exists || p.IsHardlyWritten() && p.with.RetainsMoreThan(p.Bounds))
 }
 
 // current is the topic with its partitions as they are.
 func (p projection) current() footprint {
-	f := footprint{partitions: p.state.Partitions, replicas: p.bounds.replicas}
+	f := footprint{partitions: p.state.Partitions, replicas: p.Bounds.Replicas}
 	for id := range p.state.Partitions {
 		log, r := p.partition(id)
 		f.existing = append(f.existing, p.sizeOf(id, log, r))
@@ -160,10 +161,10 @@ func (p projection) current() footprint {
 func (p projection) planned(current footprint, replaced bool) footprint {
 	after := p.with
 	f := footprint{
-		partitions: after.partitions, replicas: after.replicas,
+		partitions: after.Partitions, replicas: after.Replicas,
 		existing: make([]size, len(current.existing)),
 	}
-	for id := range min(after.partitions, current.partitions) {
+	for id := range min(after.Partitions, current.partitions) {
 		s := p.plannedPartition(id, replaced)
 		if before := current.existing[id]; s.peak > before.peak || s.worst > before.worst {
 			s.expected = s.peak
@@ -171,10 +172,10 @@ func (p projection) planned(current footprint, replaced bool) footprint {
 		f.existing[id] = s
 	}
 
-	f.added = sizeAt(after, retention.Log{}, p.total.over(after.partitions))
+	f.added = sizeAt(after, retention.Log{}, p.total.Over(after.Partitions))
 	if p.rates == nil && p.exists {
-		f.added = f.added.atLeast(exactly(p.stored.ReplicaBytes / after.partitions))
-		f.added = p.withoutRate(f.added, p.stored.ReplicaBytes/current.partitions, true)
+		f.added = f.added.atLeast(exactly(p.Stored.ReplicaBytes / after.Partitions))
+		f.added = p.withoutRate(f.added, p.Stored.ReplicaBytes/current.partitions, true)
 	}
 	f.added.expected = f.added.peak
 	return f
@@ -189,18 +190,18 @@ func (p projection) plannedPartition(id int64, replaced bool) size {
 	s := p.sizeOf(id, log, r)
 
 	// Added partitions are expected to take over their share of the traffic. In the worst case, they do not.
-	if before := p.bounds.partitions; after.partitions != before {
-		if after.expires() && !p.bounds.isAtSizeLimit(stored) {
-			log.StoredBytes = saturating.MulDiv(log.StoredBytes, before, after.partitions)
+	if before := p.Bounds.Partitions; after.Partitions != before {
+		if after.Expires() && !p.Bounds.IsAtSizeLimit(stored) {
+			log.StoredBytes = saturating.MulDiv(log.StoredBytes, before, after.Partitions)
 		}
-		shared := saturating.MulDiv(r.expected, before, after.partitions)
+		shared := saturating.MulDiv(r.Expected, before, after.Partitions)
 		worst := s.worst
-		s = sizeAt(after, log, rate{shared, shared})
+		s = sizeAt(after, log, traffic.Rate{Expected: shared, High: shared})
 		s.worst = max(s.worst, worst)
 	}
 
 	if p.rates == nil {
-		return p.withoutRate(s, stored, after.retainsMoreThan(p.bounds))
+		return p.withoutRate(s, stored, after.RetainsMoreThan(p.Bounds))
 	}
 	return s
 }
@@ -210,38 +211,38 @@ func (p projection) plannedPartition(id int64, replaced bool) size {
 func (p projection) withoutRate(s size, stored int64, grows bool) size {
 	switch {
 	case !grows:
-	case p.bounds.isAtSizeLimit(stored):
-		s = s.atLeast(exactly(p.with.maxSize()))
+	case p.Bounds.IsAtSizeLimit(stored):
+		s = s.atLeast(exactly(p.with.MaxBytes()))
 	case !p.isKnown:
-		s.worst = max(s.worst, p.with.maxSize())
+		s.worst = max(s.worst, p.with.MaxBytes())
 	}
 	return s
 }
 
 // partition returns an existing partition's log and rate.
-func (p projection) partition(id int64) (retention.Log, rate) {
-	log, r := retention.Log{StoredBytes: p.stored.Partitions[int32(id)]}, p.shortfall.over(p.bounds.partitions)
+func (p projection) partition(id int64) (retention.Log, traffic.Rate) {
+	log, r := retention.Log{StoredBytes: p.Stored.Partitions[int32(id)]}, p.shortfall.Over(p.Bounds.Partitions)
 	if p.rates != nil {
-		log.OldestAgeMs, r = p.partitions[id].OldestAgeMs, r.plus(p.rates[id])
+		log.OldestAgeMs, r = p.Offsets[id].OldestAgeMs, r.Plus(p.rates[id])
 	}
 	return log, r
 }
 
 // sizeOf is the size of an existing partition. A purged one keeps deleted records until their segment has rolled, so it
 // peaks at one segment.
-func (p projection) sizeOf(id int64, log retention.Log, r rate) size {
+func (p projection) sizeOf(id int64, log retention.Log, r traffic.Rate) size {
 	s := sizeAt(p.with, log, r)
-	if p.rates != nil && p.isPurged(int(id)) {
+	if p.rates != nil && p.IsPurged(int(id)) {
 		s.peak = max(s.peak, p.with.Rules.SegmentBytes)
 		s.worst = max(s.worst, s.peak)
 	}
 	return s
 }
 
-func sizeAt(b bounds, log retention.Log, r rate) size {
-	log.BytesPerDay = r.expected
+func sizeAt(b plan.Bounds, log retention.Log, r traffic.Rate) size {
+	log.BytesPerDay = r.Expected
 	expected := b.Project(log)
 
-	log.BytesPerDay = r.high
+	log.BytesPerDay = r.High
 	return size{expected: expected.Average, peak: expected.Peak, worst: max(expected.Peak, b.Project(log).Peak)}
 }

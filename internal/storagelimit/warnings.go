@@ -84,13 +84,13 @@ func warnUnknownGrowth(l *Ledger, b *booking) []problem.Problem {
 	}
 
 	for _, state := range b.change.States {
-		after := boundsOf(l.cluster, state)
-		if after.hasSizeLimit() || !after.retainsMoreThan(t.bounds) {
+		after := l.cluster.BoundsOf(state)
+		if after.HasSizeLimit() || !after.RetainsMoreThan(t.Bounds) {
 			continue
 		}
 
 		reason := whyUnmeasured(t)
-		if after.compactsOnly && !t.bounds.compactsOnly {
+		if after.CompactsOnly && !t.Bounds.CompactsOnly {
 			reason = "A compacted topic grows with its number of keys. Monitor it with kafkastorage_disk_usage."
 		} else if p := t.project(after, b.change.DeclaredRate); p.isKnown || p.isGuess() {
 			continue
@@ -107,9 +107,9 @@ func whyUnmeasured(t *topic) string {
 	switch {
 	case !t.exists:
 		reason = "It is new, so its rate is unknown."
-	case t.bounds.compacts:
+	case t.Bounds.Compacts:
 		reason = "The rate of a compacted topic cannot be measured."
-	case t.partitions == nil:
+	case t.Offsets == nil:
 		reason = "Its offsets cannot be read."
 	}
 	return reason + " Set its " + topicconfig.Throughput + "."
@@ -131,7 +131,7 @@ func warnFirstReservation(l *Ledger, b *booking) []problem.Problem {
 		return nil
 	}
 
-	partition := boundsOf(l.cluster, b.state).maxSize()
+	partition := l.cluster.BoundsOf(b.state).MaxBytes()
 	var effect string
 	switch {
 	case l.expected.leftOf(l.settings.Budget().Bytes) < l.deferred.value():

@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package storagelimit
+package traffic
 
 import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
@@ -28,8 +28,8 @@ func UsageOf(c *plan.Cluster, name string, stored measurement.Stored, partitions
 		return Usage{DiskBytes: new(stored.ReplicaBytes * stored.Replicas)}
 	}
 
-	log := topicLog{boundsOf(c, live), stored, partitions}
-	usage := Usage{DiskBytes: new(stored.ReplicaBytes * log.bounds.replicas)}
+	log := Log{c.BoundsOf(live), stored, partitions}
+	usage := Usage{DiskBytes: new(stored.ReplicaBytes * log.Bounds.Replicas)}
 	if !log.isMeasurable() {
 		return usage
 	}
@@ -49,20 +49,20 @@ func UsageOf(c *plan.Cluster, name string, stored measurement.Stored, partitions
 		settles = settles && bounded
 	}
 
-	usage.BytesPerSecond = new(divideUp(bytesPerDay, units.SecondsPerDay))
-	if settles && log.whyNotDeleting() == "" {
-		usage.SettlesAtBytes = new(saturating.Mul(settled, log.bounds.replicas))
+	usage.BytesPerSecond = new(saturating.Add(bytesPerDay, units.SecondsPerDay-1) / units.SecondsPerDay)
+	if settles && log.WhyNotDeleting() == "" {
+		usage.SettlesAtBytes = new(saturating.Mul(settled, log.Bounds.Replicas))
 	}
 	return usage
 }
 
 // hidesRecordSize reports whether most of what the topic stores may be records that DeleteRecords has removed. They
 // stay in their segment, and make the readable ones look larger.
-func (l topicLog) hidesRecordSize() bool {
+func (l Log) hidesRecordSize() bool {
 	var deleted, readable int64
-	for id, p := range l.partitions {
-		isShort := l.stored.Partitions[int32(id)] < 2*l.bounds.Rules.SegmentBytes &&
-			2*l.periodMs(id, spanOf(p)) <= l.bounds.Rules.SegmentMs
+	for id, p := range l.Offsets {
+		isShort := l.Stored.Partitions[int32(id)] < 2*l.Bounds.Rules.SegmentBytes &&
+			2*l.periodMs(id, spanOf(p)) <= l.Bounds.Rules.SegmentMs
 		if l.isAtRetention(id) || !isShort {
 			return false
 		}
@@ -75,9 +75,9 @@ func (l topicLog) hidesRecordSize() bool {
 }
 
 // remoteBytes is nil if the brokers have no records to compare with.
-func (l topicLog) remoteBytes() *int64 {
+func (l Log) remoteBytes() *int64 {
 	var remote int64
-	for _, p := range l.partitions {
+	for _, p := range l.Offsets {
 		remote += p.RemoteEnd - p.Start
 	}
 
@@ -89,14 +89,14 @@ func (l topicLog) remoteBytes() *int64 {
 }
 
 // settledSize is the average size of a partition in the steady state, or false if it grows forever.
-func (l topicLog) settledSize(id int, bytesPerDay int64) (int64, bool) {
+func (l Log) settledSize(id int, bytesPerDay int64) (int64, bool) {
 	if bytesPerDay > 0 {
-		size, bounded := l.bounds.SteadySize(bytesPerDay)
+		size, bounded := l.Bounds.SteadySize(bytesPerDay)
 		return size.Average, bounded
 	}
 
-	if _, expires := l.bounds.retentionMs.Bounded(); expires {
+	if _, expires := l.Bounds.RetentionMs.Bounded(); expires {
 		return 0, true
 	}
-	return l.stored.Partitions[int32(id)], true
+	return l.Stored.Partitions[int32(id)], true
 }

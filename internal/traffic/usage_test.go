@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package storagelimit_test
+package traffic_test
 
 import (
 	"testing"
@@ -10,9 +10,11 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
+
+const hour, day int64 = 3_600_000, 24 * 3_600_000
 
 // A replica has 604,800,000 bytes, which are 1,000 per second if all are from the last week. Three
 // replicas that keep 23 hours, in segments of two hours, settle at a day of writes each, plus the six minutes until
@@ -100,7 +102,7 @@ func TestUsage(t *testing.T) {
 			Partitions: int64(len(tt.offsets)), ReplicationFactor: 3,
 			Settings: tt.settings.Over(topicconfig.KafkaDefaults()),
 		}}}
-		got := storagelimit.UsageOf(&cluster, "t", measurement.Stored{
+		got := traffic.UsageOf(&cluster, "t", measurement.Stored{
 			ReplicaBytes: stored, Replicas: 2, Partitions: map[int32]int64{0: stored},
 		}, tt.offsets)
 		known := func(n int64) *int64 {
@@ -109,7 +111,7 @@ func TestUsage(t *testing.T) {
 			}
 			return &n
 		}
-		if diff := cmp.Diff(storagelimit.Usage{
+		if diff := cmp.Diff(traffic.Usage{
 			DiskBytes: known(3 * stored), RemoteBytes: known(tt.remote),
 			BytesPerSecond: known(tt.rate), SettlesAtBytes: known(tt.settles),
 		}, got, withinAMillisecond); diff != "" {
@@ -119,7 +121,7 @@ func TestUsage(t *testing.T) {
 
 	// A partition without a leader reports no offsets. A rate without it would be too low.
 	leaderless := plan.Cluster{Topics: map[string]plan.State{"t": {Partitions: 2, Settings: keep("82800000")}}}
-	partial := storagelimit.UsageOf(&leaderless, "t", measurement.Stored{ReplicaBytes: stored},
+	partial := traffic.UsageOf(&leaderless, "t", measurement.Stored{ReplicaBytes: stored},
 		offsets{{RecentAgeMs: day, End: 9}})
 	if partial.BytesPerSecond != nil {
 		t.Errorf("%d bytes per second from one of two partitions", *partial.BytesPerSecond)

@@ -1,0 +1,73 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package plan
+
+import (
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
+)
+
+// Bounds are the settings that limit a topic's data on the brokers' disks.
+type Bounds struct {
+	retention.Scenario
+	Partitions, Replicas int64
+	// RetentionMs and RetentionBytes are those of the local tier for a tiered topic.
+	RetentionMs, RetentionBytes retention.Limit
+	Compacts, CompactsOnly      bool
+}
+
+// BoundsOf returns the bounds of a topic on this cluster.
+func (c *Cluster) BoundsOf(state State) Bounds {
+	b := Bounds{Partitions: max(state.Partitions, 1), Replicas: max(state.ReplicationFactor, 1)}
+	b.Compacts = state.Compacts()
+	b.Scenario, b.CompactsOnly = c.Scenario(state)
+	b.RetentionMs, b.RetentionBytes = b.Rules.OnBrokers()
+	return b
+}
+
+// HasSizeLimit reports whether size-based retention takes effect.
+func (b Bounds) HasSizeLimit() bool {
+	_, bounded := b.MaxSize().Bounded()
+	return bounded
+}
+
+// MaxBytes is the most that one replica keeps, or 0 if it has no size limit.
+func (b Bounds) MaxBytes() int64 {
+	bytes, _ := b.MaxSize().Bounded()
+	return bytes
+}
+
+// IsAtSizeLimit reports whether a replica of the given size has reached size-based retention.
+func (b Bounds) IsAtSizeLimit(stored int64) bool {
+	return stored > 0 && !b.RetentionBytes.Exceeds(retention.AtMost(stored))
+}
+
+// Expires reports whether time-based retention deletes today's records within the horizon of a projection.
+func (b Bounds) Expires() bool {
+	return !b.CompactsOnly && !b.RetentionMs.Exceeds(retention.AtMost(retention.HorizonMs))
+}
+
+// RetainsMoreThan reports whether a partition keeps its records for longer, or up to a larger size.
+func (b Bounds) RetainsMoreThan(before Bounds) bool {
+	if before.CompactsOnly && b.Compacts && !b.CompactsOnly {
+		return false // retention is added to compaction
+	}
+
+	keepsLonger := b.RetentionMs.Exceeds(before.RetentionMs) &&
+		retention.AtMost(retention.HorizonMs).Exceeds(before.RetentionMs)
+	stopsCompacting := before.Compacts && !b.Compacts
+	stopsDeleting := b.CompactsOnly && !before.CompactsOnly
+	return keepsLonger || stopsCompacting || stopsDeleting || b.MaxSize().Exceeds(before.MaxSize())
+}
+
+// HasMoreReplicasThan reports whether there are more partitions, or more replicas of each.
+func (b Bounds) HasMoreReplicasThan(before Bounds) bool {
+	return b.Partitions > before.Partitions || b.Replicas > before.Replicas
+}
+
+// MayGrowFrom reports whether a topic can need more storage than before, at some rate.
+func (b Bounds) MayGrowFrom(before Bounds) bool {
+	deletesLater := b.Rules.SegmentMs > before.Rules.SegmentMs || b.Rules.SegmentBytes > before.Rules.SegmentBytes ||
+		b.Rules.FileDeleteDelayMs > before.Rules.FileDeleteDelayMs || b.Rules.CopyLags
+	return b.RetainsMoreThan(before) || b.HasMoreReplicasThan(before) || deletesLater
+}
