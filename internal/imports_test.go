@@ -16,7 +16,7 @@ const module = "github.com/kafkastorage/terraform-provider-kafkastorage"
 // layers lists the packages: each imports only those before it. Tests may also import test support,
 // and the values of package platform.
 var layers = []string{
-	"saturating", "units", "problem", "topicconfig", "reservation", "measurement", "placement", "retention", "platform",
+	"saturating", "units", "problem", "topicconfig", "reservation", "placement", "measurement", "retention", "platform",
 	"access", "plan", "traffic", "storagelimit", "report", "kafka", "tfvalue", "functions", "providerconfig", "server",
 	"tfrun", "accounts", "provider", "kafkatest", "tftest", "cmd",
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 )
 
 // Disks returns the contents of the brokers' log directories. They are read once per process, with one request to each
@@ -99,7 +100,9 @@ func disksFrom(responses kadm.DescribedAllLogDirs, snapshot *Snapshot) measureme
 		}
 	}
 
-	disks.Topics = storedByTopic(disks.Dirs)
+	disks.Topics = measurement.StoredByTopic(disks.Dirs, func(topic string) []placement.Assignment {
+		return snapshot.Topics[topic].Assignments
+	})
 	return disks
 }
 
@@ -120,29 +123,6 @@ func logDirFrom(described kadm.DescribedLogDir) measurement.LogDir {
 		}
 	})
 	return dir
-}
-
-func storedByTopic(dirs []measurement.LogDir) map[string]measurement.Stored {
-	largest, replicas := map[measurement.Partition]int64{}, map[measurement.Partition]int64{}
-	for _, dir := range dirs {
-		for partition, size := range dir.Replicas {
-			largest[partition] = max(largest[partition], size)
-			replicas[partition]++
-		}
-	}
-
-	topics := map[string]measurement.Stored{}
-	for partition, size := range largest {
-		topic := topics[partition.Topic]
-		if topic.Partitions == nil {
-			topic.Partitions = map[int32]int64{}
-		}
-		topic.Partitions[partition.ID] = size
-		topic.ReplicaBytes += size
-		topic.Replicas = max(topic.Replicas, replicas[partition])
-		topics[partition.Topic] = topic
-	}
-	return topics
 }
 
 func unresponsiveBrokers(responses kadm.DescribedAllLogDirs, snapshot *Snapshot) []int64 {

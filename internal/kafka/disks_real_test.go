@@ -97,7 +97,7 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 		t.Fatalf("%+v, %v", disks.Brokers, err)
 	}
 
-	sizeOf := func(name string) int64 { return disks.Topics[name].ReplicaBytes * topics[name].replicas }
+	sizeOf := func(name string) int64 { return disks.Topics[name].Bytes }
 	stored := int64(left)
 	for name := range disks.Topics {
 		stored += sizeOf(name)
@@ -105,7 +105,7 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 
 	cluster := &plan.Cluster{Topics: states}
 	settings := storagelimit.Settings{CapacityBytes: stored, LimitPercent: 100, Accounting: storagelimit.Measured}
-	offsets := client.Usage.Logs(ctx).Offsets
+	offsets := client.Usage.Logs(ctx)
 	for _, change := range []struct{ before, after, verdict string }{
 		{"day", "half", "passes"},
 		{"day", "three", "rejected"},
@@ -121,8 +121,8 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 	} {
 		// Only this topic has a rate, so that the growth of the others does not decide.
 		ledger := storagelimit.NewLedger(cluster, settings, &storagelimit.Measurements{
-			Disks: disks,
-			Logs:  measurement.Logs{Offsets: map[string][]measurement.Offsets{change.before: offsets[change.before]}},
+			Disks:   disks,
+			Offsets: measurement.Logs{change.before: offsets[change.before]},
 		})
 		ledger.Add(storagelimit.Proposal{Topic: change.before, States: []plan.State{states[change.after]}})
 		got, why := "passes", ""
@@ -212,7 +212,7 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	offsets := client.Usage.Logs(ctx).Offsets
+	offsets := client.Usage.Logs(ctx)
 	near := func(what string, got *int64, want float64) {
 		t.Helper()
 		if got == nil {

@@ -35,7 +35,7 @@ func TestOffsets_AreConsistentDuringDeletion(t *testing.T) {
 		return nil, nil, false
 	})
 
-	got := connect(t, fake, 30*time.Second).Usage.Logs(ctx).Offsets["t"]
+	got := connect(t, fake, 30*time.Second).Usage.Logs(ctx)["t"]
 	if len(got) != 1 || got[0].Start == 0 || got[0].Recent != got[0].Start {
 		t.Errorf("%+v", got)
 	}
@@ -60,7 +60,8 @@ func TestOffsets_UnresponsiveLeaderHidesOnlyItsTopics(t *testing.T) {
 		fake.Cluster.KeepControl()
 		return nil, nil, fake.Cluster.CurrentNode() == 0
 	})
-	if got := connect(t, fake, 6*time.Second).Usage.Logs(ctx).Offsets; len(got) != 1 || len(got["t"]) != 1 {
+	if got := connect(t, fake, 6*time.Second).Usage.Logs(ctx); got["silent"][0].Failure == nil ||
+		got["t"][0].End != 2 {
 		t.Errorf("%+v", got)
 	}
 }
@@ -100,9 +101,13 @@ func TestOffsets_TieredSearchesFitIntoTheBrokersQueue(t *testing.T) {
 	})
 
 	logs := connect(t, fake, 30*time.Second).Usage.Logs(ctx)
-	if len(logs.Offsets) != topics || logs.Failure != nil ||
-		fmt.Sprint(logs.Offsets["t7"][0].Days) != "[24 6 0 0 0 0 0]" {
-		t.Errorf("%d topics, %v: %+v", len(logs.Offsets), logs.Failure, logs.Offsets["t7"])
+	for i := range topics {
+		if got := logs[fmt.Sprint("t", i)][0]; got.Failure != nil || got.End-got.Recent != 30 {
+			t.Errorf("topic %d: %+v", i, got)
+		}
+	}
+	if days := logs["t0"][0].Days; fmt.Sprint(days) != "[24 6 0 0 0 0 0]" {
+		t.Errorf("the days are %v", days)
 	}
 }
 
@@ -120,7 +125,7 @@ func TestOffsets_AreMissingIfAnyRequestFails(t *testing.T) {
 
 		client := connect(t, fake, 30*time.Second)
 		fake.Fail(t, kafkatest.Fault{Request: "ListOffsets", Code: "UNKNOWN_SERVER_ERROR", Skip: skipped, Times: 1})
-		if got := client.Usage.OffsetsOf(ctx, "t", 4*units.DayMs, false); got != nil {
+		if got := client.Usage.OffsetsOf(ctx, "t", 4*units.DayMs); got != nil {
 			t.Errorf("request %d failed, but the offsets are %+v", skipped+1, got)
 		}
 	}
@@ -136,7 +141,36 @@ func TestOffsets_ReportWhyARequestFailed(t *testing.T) {
 	}
 
 	fake.Fail(t, kafkatest.Fault{Request: "ListOffsets", Code: "TOPIC_AUTHORIZATION_FAILED"})
-	if logs := client.Usage.Logs(ctx); !strings.Contains(fmt.Sprint(logs.Failure), "TOPIC_AUTHORIZATION_FAILED") {
-		t.Errorf("the failure is %v", logs.Failure)
+	if err := client.Usage.Logs(ctx)["t"][0].Failure; !strings.Contains(fmt.Sprint(err), "TOPIC_AUTHORIZATION_FAILED") {
+		t.Errorf("the failure is %v", err)
+	}
+}
+
+func TestOffsets_AreNotReadWithoutTheDisks(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	fake.CreateTopic(t, "t", 1, nil)
+	fake.Fail(t, kafkatest.Fault{Request: "DescribeLogDirs", Code: "CLUSTER_AUTHORIZATION_FAILED"})
+
+	logs := connect(t, fake, 30*time.Second).Usage.Logs(deadline(t, time.Minute))
+	if n := fake.Requests()["ListOffsets"]; logs != nil || n > 0 {
+		t.Errorf("%d requests have read %v", n, logs)
+	}
+}
+
+// Each search takes a third of the timeout, so the time for the days ends after three of six.
+func TestOffsets_SlowLeaderStillGivesTheWeek(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	fake.CreateTopic(t, "t", 1, nil)
+	ctx := deadline(t, time.Minute)
+	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "t", 100, kafkatest.Every(time.Hour, 200)); err != nil {
+		t.Fatal(err)
+	}
+
+	searches := fake.Disturb(t, kafkatest.Disturbance{Searches: true, How: kafkatest.Stall, By: time.Second})
+	got := connect(t, fake, 3*time.Second).Usage.Logs(ctx)["t"][0]
+	if n := searches(); n != 6 || got.Days != nil || got.End-got.Recent != 7*24 {
+		t.Errorf("%d searches have found %+v", n, got)
 	}
 }

@@ -204,7 +204,7 @@ func TestClient_WaitsOnceForASilentBroker(t *testing.T) {
 		ctx := deadline(t, time.Minute)
 		together(30, func(name string) {
 			disks, diskErr := client.Usage.Disks(ctx)
-			client.Usage.OffsetsOf(ctx, "old", 1, false)
+			client.Usage.OffsetsOf(ctx, "old", 1)
 			_, err := client.Topics.Create(ctx, asked(name))
 			if failure(err) != nil || diskErr != nil || !slices.Equal(disks.Unresponsive, []int64{0}) {
 				t.Errorf("%q: %v, %v, unresponsive %v", requests, err, diskErr, disks.Unresponsive)

@@ -38,17 +38,6 @@ type Partition struct {
 // Disk is the size of a broker's disks, and how much of it is in use.
 type Disk struct{ TotalBytes, UsedBytes int64 }
 
-// Stored is a topic's size on the brokers' disks.
-type Stored struct {
-	// ReplicaBytes is the size of one copy of the topic. It uses the largest replica of each partition, so that an
-	// offline broker does not lower it.
-	ReplicaBytes int64
-	// Replicas is the number of replicas per partition on the brokers that responded.
-	Replicas int64
-	// Partitions has the size of each partition. A partition is missing if none of its brokers responded.
-	Partitions map[int32]int64
-}
-
 // IsCordoned reports whether a broker takes no new replicas, because all its log directories are cordoned.
 func (d Disks) IsCordoned(broker int64) bool {
 	isOpen := func(dir LogDir) bool { return dir.Broker == broker && !dir.Cordoned }

@@ -3,28 +3,27 @@
 
 package measurement
 
-// Logs are the offsets of all partitions.
-type Logs struct {
-	// Offsets are indexed by topic and partition. A topic is omitted if any of its offsets is missing.
-	Offsets map[string][]Offsets
-	// Failure is why one of the topics is omitted.
-	Failure error
-}
+// Logs are the offsets of all topics, by name and partition.
+type Logs map[string][]Offsets
 
-// Offsets locates a partition's records in time and in the storage tiers.
+// Offsets locates a partition's records in time and in the storage tiers, as far as that could be read.
 type Offsets struct {
 	// Start is the log start offset, and LocalStart the first offset on the brokers.
 	Start, LocalStart int64
 	// RemoteEnd is the end offset of the remote tier, and End that of the whole log.
 	RemoteEnd, End int64
 	// Recent is the first offset within the last week, or within another requested period. RecentAgeMs is the age
-	// of that record.
+	// of that record. If the week's first record cannot be found, they are those of the oldest.
 	Recent, RecentAgeMs int64
-	// Days are the numbers of records in each of the last seven days, the latest first. They are only read for the
-	// largest topics.
+	// Days are the numbers of records in each of the last seven days, the latest first. They are nil unless all were
+	// counted.
 	Days []int64
-	// HasFutureRecord is set if a record is dated more than an hour ahead. It is read together with Days.
-	HasFutureRecord bool
-	// OldestAgeMs is the age of the first record. It is 0 for a tiered topic, where reading it is expensive.
+	// OldestAgeMs is the age of the first record, or 0 if it is unknown. In a tiered topic, it is expensive to read.
 	OldestAgeMs int64
+	// HasPaused is set if no record is dated within the last hour, and HasFutureRecord if one is dated more than an
+	// hour ahead.
+	HasPaused, HasFutureRecord bool
+
+	// Failure is why the records cannot be placed in time. No other field is set then, except HasFutureRecord.
+	Failure error
 }

@@ -5,6 +5,7 @@ package provider_test
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"os"
 	"testing"
@@ -112,4 +113,13 @@ func expectOverrides(t *testing.T, fake *kafkatest.Fake, topic string, want map[
 func importTopic(w *tftest.Workspace, name string) {
 	w.T.Helper()
 	w.MustRun(tftest.Success, "import", "-no-color", "-input=false", topicT, name)
+}
+
+// expectBetween asserts that an attribute in the state is a number within two bounds.
+func expectBetween(t *testing.T, values map[string]any, attribute string, least, most int64) {
+	t.Helper()
+	number, _ := values[attribute].(json.Number)
+	if got, err := number.Int64(); err != nil || got < least || got > most {
+		t.Errorf("%s is %v, want %d to %d", attribute, values[attribute], least, most)
+	}
 }

@@ -60,7 +60,7 @@ func (l *lossChecker) recheckDeletion(
 
 	isProtected := seen == sawNothing && l.settings.DataLossProtection
 	evidence := l.contents(ctx, c, name, isProtected)
-	if isProtected && evidence.Stored.ReplicaBytes == 0 {
+	if isProtected && evidence.Stored.Bytes == 0 {
 		evidence.Stored = measurement.Stored{} // the sizes were read when the apply began, but the offsets just now
 	}
 	if isProtected && len(evidence.Offsets) == 0 { // a leader does not respond, but its followers may
@@ -113,7 +113,7 @@ func (l *lossChecker) checkSettings(
 	client := l.client
 	evidence := plan.Evidence{
 		Stored:  l.stored(ctx, name),
-		Offsets: client.Usage.OffsetsOf(ctx, name, loss.AgeMs(), c.Topics[name].Settings.IsTiered()),
+		Offsets: client.Usage.OffsetsOf(ctx, name, loss.AgeMs()),
 	}
 	if loss.AffectsRecords(evidence) {
 		evidence.Consumers = client.Usage.Consumers(ctx, name)
@@ -129,7 +129,7 @@ func (l *lossChecker) checkSettings(
 func (l *lossChecker) contents(ctx context.Context, c *clusterInfo, name string, needsOffsets bool) plan.Evidence {
 	evidence := plan.Evidence{Stored: l.stored(ctx, name)}
 	if tiered := c.Topics[name].Settings.IsTiered(); needsOffsets || tiered || len(evidence.Stored.Partitions) == 0 {
-		evidence.Offsets = l.client.Usage.OffsetsOf(ctx, name, 0, tiered)
+		evidence.Offsets = l.client.Usage.OffsetsOf(ctx, name, 0)
 	}
 	return evidence
 }

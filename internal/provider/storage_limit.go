@@ -200,16 +200,11 @@ func newTrafficLedger(
 
 // measure returns nil if the disks cannot be read, or if their size is unknown.
 func measure(ctx context.Context, usage usageSource, settings storagelimit.Settings) *storagelimit.Measurements {
-	var logs measurement.Logs
-	var reading sync.WaitGroup
-	reading.Go(func() { logs = usage.Logs(ctx) })
 	disks, err := usage.Disks(ctx)
-	reading.Wait()
-
 	if err != nil || !settings.CanMeasure(disks) {
 		return nil
 	}
-	return &storagelimit.Measurements{Disks: disks, Logs: logs}
+	return &storagelimit.Measurements{Disks: disks, Offsets: usage.Logs(ctx)}
 }
 
 func (l *storageLimiter) usesDisks() bool {

@@ -5,6 +5,7 @@ package provider
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -118,19 +119,18 @@ func (v *view) Logs(ctx context.Context) measurement.Logs {
 		return logs
 	}
 
-	offsets := map[string][]measurement.Offsets{}
+	current := measurement.Logs{}
 	for name, topic := range v.Topics {
-		known, wasRead := logs.Offsets[name]
+		known, wasRead := logs[name]
 		if v.isNew(name) {
 			known, wasRead = nil, true
 		}
 		if wasRead {
-			offsets[name] = make([]measurement.Offsets, topic.Partitions)
-			copy(offsets[name], known)
+			current[name] = make([]measurement.Offsets, topic.Partitions)
+			copy(current[name], known)
 		}
 	}
-	logs.Offsets = offsets
-	return logs
+	return current
 }
 
 // topicUsage has the measured sizes and write rates of topics. They are for display and must not enter planned values.
@@ -148,7 +148,7 @@ func measureTopics(ctx context.Context, c *plan.Cluster, source usageSource) top
 		return topicUsage{cluster: c}
 	}
 
-	measured := storagelimit.Measurements{Disks: disks, Logs: source.Logs(ctx)}
+	measured := storagelimit.Measurements{Disks: disks, Offsets: source.Logs(ctx)}
 	return topicUsage{c.AtDiskUsage(disks.UsedPercent()), measured}
 }
 
@@ -160,7 +160,20 @@ func (u topicUsage) of(topic string) traffic.Usage {
 	return traffic.UsageOf(u.cluster, topic, stored, u.Offsets[topic])
 }
 
-// checkRates warns if the offsets of some of the topics could not be read.
+// checkRates warns about those of the topics that have data, but no rate because their offsets could not be read.
 func (u topicUsage) checkRates(topics ...string) []problem.Problem {
-	return storagelimit.CheckRates(u.cluster, u.Measurements, topics)
+	var failures []error
+	for _, name := range topics {
+		state, exists := u.cluster.Topics[name]
+		log := traffic.Log{Bounds: u.cluster.BoundsOf(state), Stored: u.Disks.Topics[name], Offsets: u.Offsets[name]}
+		isUnread := log.Failure() != nil && !errors.Is(log.Failure(), traffic.ErrFutureTimestamp)
+		if exists && isUnread && log.Stored.Bytes > 0 && !log.Bounds.Compacts {
+			failures = append(failures, log.Failure())
+		}
+	}
+
+	if failures == nil {
+		return nil
+	}
+	return storagelimit.WarnUnread(int64(len(failures)), failures[0])
 }

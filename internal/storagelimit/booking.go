@@ -103,7 +103,7 @@ func (l *Ledger) evaluate(t *topic, change Proposal) *booking {
 		current: l.counted(t.Bounds, t.reserved, all.current), before: l.counted(t.Bounds, t.reserved, all.before),
 	}
 	if !t.exists {
-		total.current = exactly(t.storedBytes()) // the topic is hidden
+		total.current = exactly(t.Stored.Bytes) // the topic is hidden
 	}
 
 	for _, state := range change.States {
@@ -151,7 +151,7 @@ func (l *Ledger) bookTotal(b *booking, total load) {
 		return
 	}
 
-	b.total, b.current = total, t.storedBytes()
+	b.total, b.current = total, t.Stored.Bytes
 	if !l.isMeasured() {
 		b.current, _ = t.reserved.Bounded()
 		b.reserved = max(b.reserved, b.current)

@@ -19,6 +19,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
 type scenario struct {
@@ -324,13 +325,16 @@ func TestMessages_StorageLimit(t *testing.T) {
 	f.Disks.Dirs[2].Cordoned = true
 	all = append(all, storagelimit.CheckCordons(&f.Cluster, f.Disks, "orders", 3)...)
 
-	clear(f.Offsets)
-	f.Failure = errors.New(`a leader did not report offsets in time`)
-	ledger, _ := f.plan(measured)
-	all = append(all, storagelimit.CheckUnmeasured(ledger)...)
+	for _, failure := range []error{errors.New("a leader did not report offsets in time"), traffic.ErrFutureTimestamp} {
+		for name := range f.Offsets {
+			f.offsets(name, measurement.Offsets{Failure: failure})
+		}
+		ledger, _ := f.plan(measured)
+		all = append(all, storagelimit.CheckUnmeasured(ledger)...)
+	}
 
 	clear(f.Topics)
-	ledger, _ = f.plan(measured)
+	ledger, _ := f.plan(measured)
 	all = append(all, storagelimit.CheckHidden(ledger)...)
 
 	f.TopicPrefix, f.Platform = "payments.", platform.EventStreams

@@ -4,6 +4,7 @@
 package storagelimit
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -15,6 +16,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
@@ -93,41 +95,64 @@ func CheckOffline(disks measurement.Disks) []problem.Problem {
 		return nil
 	}
 
-	first, others := disks.Offline[0], ""
-	if more := len(disks.Offline) - 1; more > 0 {
-		others = fmt.Sprintf(" (and %d more)", more)
-	}
+	first, others := disks.Offline[0], andMore(len(disks.Offline)-1)
 	return []problem.Problem{problem.Warnf("", "Log directory is offline",
 		"Log directory %q of broker %d%s is offline, so its size and data are not counted. It may be full: free or "+
 			"replace the volume, and restart the broker.", first.Path, first.Broker, others).Shared()}
 }
 
-// CheckUnmeasured is [CheckRates] for all topics whose size the ledger projects.
+// CheckUnmeasured warns about the topics whose size the ledger projects, but whose rate is lost to bad evidence.
 func CheckUnmeasured(l *Ledger) []problem.Problem {
 	if l.measurements == nil {
 		return nil
 	}
 
-	topics := slices.DeleteFunc(slices.Sorted(maps.Keys(l.bookings)), func(name string) bool {
-		return l.bookings[name].reserved > 0
-	})
-	return CheckRates(l.cluster, *l.measurements, topics)
-}
-
-// CheckRates warns about those of the topics that have data, but whose offsets could not be read.
-func CheckRates(c *plan.Cluster, m Measurements, topics []string) []problem.Problem {
-	topics = slices.DeleteFunc(slices.Clone(topics), func(name string) bool {
-		state, exists := c.Topics[name]
-		return !exists || m.Offsets[name] != nil || m.Disks.Topics[name].ReplicaBytes == 0 || state.Compacts()
-	})
-	if len(topics) == 0 {
-		return nil
+	var unread, misdated []*topic
+	for _, b := range l.ranked(func(b *booking) int64 { return b.topic.Stored.Bytes }) {
+		switch t := b.topic; {
+		case !t.exists || t.Bounds.Compacts || b.reserved > 0 || t.Failure() == nil:
+		case t.Rates(t.Bounds.RetentionMs).AreKnown():
+		case !errors.Is(t.Failure(), traffic.ErrFutureTimestamp):
+			unread = append(unread, t)
+		case l.isSignificant(t.Stored.ReplicaBytes):
+			misdated = append(misdated, t)
+		}
 	}
 
-	return []problem.Problem{problem.Warnf("", "Write rates cannot be measured",
-		"The growth of %s is unknown, because reading offsets failed: %s.\n"+
+	switch {
+	case unread != nil:
+		return WarnUnread(int64(len(unread)), unread[0].Failure())
+	case misdated != nil:
+		return []problem.Problem{problem.Warnf("", titleUnmeasured,
+			"The growth of topic %q%s is unknown, because its first record is dated in the future.\n"+
+				"Kafka keeps that record and all later ones until then. Its owner can end that with a size limit "+
+				"(retention.bytes), which deletes the oldest records.",
+			misdated[0].name, andMore(len(misdated)-1)).Shared()}
+	}
+	return nil
+}
+
+// isSignificant reports whether a topic stores a thousandth of a disk or of the budget. A wrong timestamp can last for
+// years, so a test topic that has one must not make every plan warn.
+func (l *Ledger) isSignificant(bytes int64) bool {
+	return slices.ContainsFunc(l.storage, func(on *constraint) bool { return bytes >= on.size/1000 })
+}
+
+const titleUnmeasured = "Write rates cannot be measured"
+
+// WarnUnread warns about topics whose offsets could not be read.
+func WarnUnread(topics int64, cause error) []problem.Problem {
+	return []problem.Problem{problem.Warnf("", titleUnmeasured,
+		"The growth of %s is unknown, because reading offsets failed: %s\n"+
 			"Check the brokers' logs. If they are only slow, raise request_timeout.",
-		units.Count(int64(len(topics)), "topic"), strings.TrimRight(fmt.Sprint(m.Failure), ". ")).Shared()}
+		units.Count(topics, "topic"), problem.Sentence(cause)).Shared()}
+}
+
+func andMore(count int) string {
+	if count == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" (and %d more)", count)
 }
 
 // CheckHidden warns about the topics with data that count, but that the principal may not describe.
@@ -145,7 +170,7 @@ func CheckHidden(l *Ledger) []problem.Problem {
 // hiddenTopics counts those of the matching topics that have data, but that the principal may not describe.
 func (l *Ledger) hiddenTopics(matches func(name string) bool) (count int64) {
 	for name, b := range l.bookings {
-		if !b.topic.exists && b.topic.storedBytes() > 0 && matches(name) {
+		if !b.topic.exists && b.topic.Stored.Bytes > 0 && matches(name) {
 			count++
 		}
 	}

@@ -96,9 +96,10 @@ func (d *demandBuilder) addPartition(id measurement.Partition, brokers, target [
 			continue
 		}
 
-		sum := d.placed[on]
+		// The footprints are the leader's, and a follower can store more.
+		sum, current := d.placed[on], f.current.existing[id.ID].atLeast(exactly(on.replicas[id]))
 		sum.stored += on.replicas[id]
-		sum.current, sum.before = sum.current.plus(f.current.existing[id.ID]), sum.before.plus(f.before.existing[id.ID])
+		sum.current, sum.before = sum.current.plus(current), sum.before.plus(f.before.existing[id.ID])
 		if target == nil || slices.Contains(target, broker) {
 			sum.after = sum.after.plus(after)
 		}

@@ -21,7 +21,7 @@ func describeReserved(l *Ledger, b *booking) string {
 	limit := l.settings.Budget().Bytes
 	needs := b.total.added
 	if b.total.reason == declared {
-		needs = b.total.expected - b.topic.storedBytes()
+		needs = b.total.expected - b.topic.Stored.Bytes
 	}
 	available := max(0, needs+l.expected.leftOf(limit))
 

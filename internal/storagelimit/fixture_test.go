@@ -159,8 +159,9 @@ func (f *fixture) addPartition(name string, dirs []int, bytes int64, offsets mea
 	if stored.Partitions == nil {
 		stored.Partitions = map[int32]int64{}
 	}
-	stored.Partitions[id], stored.Replicas = bytes, int64(len(dirs))
+	stored.Partitions[id] = bytes
 	stored.ReplicaBytes += bytes
+	stored.Bytes += bytes * int64(len(dirs))
 	state.Assignments = append(state.Assignments, inSync(int(id), brokers))
 	f.Topics[name], f.Disks.Topics[name], f.Offsets[name] = state, stored, append(f.Offsets[name], offsets)
 }

@@ -66,7 +66,7 @@ func forecastScenarios() []scenario {
 
 	raised := disks(200).with("a", kept(1), 10*mib, 0).
 		offsets("a", measurement.Offsets{Start: 900, LocalStart: 900, Recent: 900, End: 1000, RecentAgeMs: 6 * hour})
-	add("a retention that is raised twice", raised, measured, mayFill, "", change("a", kept(30), 0))
+	add("a retention that is raised twice", raised, measured, rejected, "", change("a", kept(30), 0))
 
 	loaded := disks(200).written("a", kept(7), 100, 100, 30<<10, 100, 100, 100, 100)
 	add("another topic's bulk load", loaded, measured, passes, "", tiny)

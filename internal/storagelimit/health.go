@@ -25,7 +25,7 @@ func (l *Ledger) Problems() []string {
 		t := l.bookings[name].topic
 		if cause := t.WhyNotDeleting(); t.exists && cause != "" {
 			problems = append(problems, fmt.Sprintf("Topic %q stores %s, far more than its retention allows. %s",
-				name, readable(t.storedBytes()), cause))
+				name, readable(t.Stored.Bytes), cause))
 		}
 	}
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
 func TestProblems_NameWhatNeedsAttention(t *testing.T) {
@@ -44,10 +45,14 @@ func TestProblems_NameWhatNeedsAttention(t *testing.T) {
 			future(measurement.Offsets{RecentAgeMs: 3 * day, OldestAgeMs: 3 * day}),
 			blocked,
 		},
-		"the first record has it": {future(measurement.Offsets{RecentAgeMs: -day, OldestAgeMs: -day}), blocked},
 		"it blocks nothing yet": {
 			future(measurement.Offsets{RecentAgeMs: 6 * hour, OldestAgeMs: 6 * hour}),
 			"",
+		},
+		"the first record has it": {
+			newFixture(1, gib).with("t", topic(1, 1, 6*hour, unlimited), 3*mib, 0).
+				offsets("t", measurement.Offsets{Failure: traffic.ErrFutureTimestamp, HasFutureRecord: true}),
+			blocked,
 		},
 		"a silent broker": {
 			small().edit(func(f *fixture) { delete(f.Disks.Brokers, 1) }),

@@ -69,7 +69,7 @@ func NewLedger(c *plan.Cluster, settings Settings, measurements *Measurements) *
 		t := newTopic(c, name, m)
 		topics = append(topics, t)
 		if l.covers(name) {
-			stored = saturating.Add(stored, t.storedBytes())
+			stored = saturating.Add(stored, t.Stored.Bytes)
 		}
 	}
 

@@ -17,8 +17,8 @@ import (
 
 // Measurements are what the brokers report about their disks and partitions.
 type Measurements struct {
-	Disks measurement.Disks
-	measurement.Logs
+	Disks   measurement.Disks
+	Offsets measurement.Logs
 }
 
 // topic is what is known about a topic before the plan. Only the name is set for a new one.
@@ -40,14 +40,6 @@ func newTopic(c *plan.Cluster, name string, m Measurements) *topic {
 	reassigned.ReplicationFactor = max(t.state.ReplicationFactor, t.state.MaxReplicas)
 	t.Bounds, t.reserved = c.BoundsOf(t.state), reserve(c, reassigned)
 	return t
-}
-
-// storedBytes is the topic's size on the brokers, over all replicas.
-func (t *topic) storedBytes() int64 {
-	if t.exists {
-		return saturating.Mul(t.Stored.ReplicaBytes, t.Bounds.Replicas)
-	}
-	return saturating.Mul(t.Stored.ReplicaBytes, t.Stored.Replicas)
 }
 
 // size is what a replica, or a sum of replicas, needs.
@@ -113,7 +105,7 @@ func (f footprint) total() size {
 type projection struct {
 	*topic
 	with  plan.Bounds
-	rates []traffic.Rate // measured, by partition; nil if they are unknown
+	rates traffic.Estimates // measured
 	// total is the rate of the whole topic. shortfall is the part of it that only the declared rate adds, and is spread
 	// evenly over the partitions.
 	total, shortfall traffic.Rate
@@ -132,12 +124,12 @@ func (t *topic) project(with plan.Bounds, declaredPerSecond int64) projection {
 		p.rates = t.Rates(retentionMs)
 	}
 	for _, r := range p.rates {
-		p.total = p.total.Plus(r)
+		p.total = p.total.Plus(r.Rate)
 	}
 
 	declared := saturating.Mul(declaredPerSecond, units.SecondsPerDay)
 	p.shortfall = traffic.Rate{Expected: max(0, declared-p.total.Expected), High: max(0, declared-p.total.High)}
-	p.total, p.isKnown = p.total.Plus(p.shortfall), p.rates != nil || declared > 0
+	p.total, p.isKnown = p.total.Plus(p.shortfall), p.rates.AreKnown() || declared > 0
 	return p
 }
 
@@ -173,7 +165,7 @@ func (p projection) planned(current footprint, replaced bool) footprint {
 	}
 
 	f.added = sizeAt(after, retention.Log{}, p.total.Over(after.Partitions))
-	if p.rates == nil && p.exists {
+	if !p.rates.AreKnown() && p.exists {
 		f.added = f.added.atLeast(exactly(p.Stored.ReplicaBytes / after.Partitions))
 		f.added = p.withoutRate(f.added, p.Stored.ReplicaBytes/current.partitions, true)
 	}
@@ -200,7 +192,7 @@ func (p projection) plannedPartition(id int64, replaced bool) size {
 		s.worst = max(s.worst, worst)
 	}
 
-	if p.rates == nil {
+	if p.rates[id].Basis == traffic.Unknown {
 		return p.withoutRate(s, stored, after.RetainsMoreThan(p.Bounds))
 	}
 	return s
@@ -222,8 +214,8 @@ func (p projection) withoutRate(s size, stored int64, grows bool) size {
 // partition returns an existing partition's log and rate.
 func (p projection) partition(id int64) (retention.Log, traffic.Rate) {
 	log, r := retention.Log{StoredBytes: p.Stored.Partitions[int32(id)]}, p.shortfall.Over(p.Bounds.Partitions)
-	if p.rates != nil {
-		log.OldestAgeMs, r = p.Offsets[id].OldestAgeMs, r.Plus(p.rates[id])
+	if measured := p.rates[id]; measured.Basis != traffic.Unknown {
+		log.OldestAgeMs, r = p.OldestAgeMs(int(id)), r.Plus(measured.Rate)
 	}
 	return log, r
 }
@@ -232,7 +224,7 @@ func (p projection) partition(id int64) (retention.Log, traffic.Rate) {
 // peaks at one segment.
 func (p projection) sizeOf(id int64, log retention.Log, r traffic.Rate) size {
 	s := sizeAt(p.with, log, r)
-	if p.rates != nil && p.IsPurged(int(id)) {
+	if p.rates[id].Basis == traffic.Purged {
 		s.peak = max(s.peak, p.with.Rules.SegmentBytes)
 		s.worst = max(s.worst, s.peak)
 	}

@@ -4,11 +4,13 @@
 package storagelimit
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
 // warnings are about a change that passes.
@@ -109,7 +111,9 @@ func whyUnmeasured(t *topic) string {
 		reason = "It is new, so its rate is unknown."
 	case t.Bounds.Compacts:
 		reason = "The rate of a compacted topic cannot be measured."
-	case t.Offsets == nil:
+	case errors.Is(t.Failure(), traffic.ErrFutureTimestamp):
+		reason = "Its first record is dated in the future, so its rate cannot be measured."
+	case t.Failure() != nil:
 		reason = "Its offsets cannot be read."
 	}
 	return reason + " Set its " + topicconfig.Throughput + "."

@@ -1,25 +1,19 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package traffic turns what brokers report about a topic into write rates.
 package traffic
 
 import (
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-const (
-	// A partition's traffic has risen if each of its last two days exceeds risePercent of its average.
-	risePercent = 150
-	// A topic has hardly been written if it has had fewer than hardlyAnyRecords in its whole life.
-	hardlyAnyRecords = 100
-)
+// A partition's traffic has risen if each of its last two days exceeds risePercent of its average.
+const risePercent = 150
 
 // Rate is how fast a partition is written, in bytes per day.
 type Rate struct{ Expected, High int64 }
@@ -30,146 +24,185 @@ func (r Rate) Plus(other Rate) Rate {
 }
 
 // Over divides a rate evenly among partitions.
-func (r Rate) Over(partitions int64) Rate { return Rate{r.Expected / partitions, r.High / partitions} }
+func (r Rate) Over(partitions int64) Rate { return r.scaled(1, partitions) }
 
-// Log is the evidence from which rates are measured.
-type Log struct {
-	Bounds  plan.Bounds
-	Stored  measurement.Stored
-	Offsets []measurement.Offsets
+func (r Rate) scaled(by, over int64) Rate {
+	return Rate{saturating.MulDiv(r.Expected, by, over), saturating.MulDiv(r.High, by, over)}
 }
 
-// isMeasurable is false if offsets have gaps from compaction, are missing, or have timestamps in the future.
-func (l Log) isMeasurable() bool {
-	return !l.Bounds.Compacts && int64(len(l.Offsets)) >= l.Bounds.Partitions &&
-		!slices.ContainsFunc(l.Offsets, func(p measurement.Offsets) bool { return p.RecentAgeMs < -units.HourMs })
+// Basis is the evidence on which a rate rests.
+type Basis int
+
+// The rungs of the ladder, from the bottom.
+const (
+	// Unknown has no rate.
+	Unknown Basis = iota
+	// Siblings is the rate of the topic's other partitions, in proportion to the size.
+	Siblings
+	// Young is less than a day of records. A one-time load looks the same as a topic's first hours, so their average is
+	// only the high rate.
+	Young
+	// Refilling is less than a day of records that are still being written, after retention has deleted earlier ones.
+	// The retention has probably just been raised.
+	Refilling
+	// Purged is less than a day of records in a topic that never expires. An application deletes what it has read, as
+	// Kafka Streams does with its repartition topics, so the partition does not grow.
+	Purged
+	// Average is at least a day of records, or all that the retention keeps.
+	Average
+	// Days are the records of whole days.
+	Days
+)
+
+// Estimate is the rate of one partition.
+type Estimate struct {
+	Rate
+	Basis Basis
 }
 
-// local returns the records on the brokers and their size in one replica.
-func (l Log) local() (records, bytes int64) {
-	bytes = l.Stored.ReplicaBytes
-	for id, p := range l.Offsets {
-		records += p.End - p.LocalStart
-		if p.End > 0 && p.End == p.LocalStart {
-			bytes -= l.Stored.Partitions[int32(id)] // only deleted records are left
-		}
-	}
-	return records, bytes
+// Estimates are the rates of all partitions of a topic.
+type Estimates []Estimate
+
+// AreKnown reports whether every partition has a rate.
+func (e Estimates) AreKnown() bool {
+	return len(e) > 0 && !slices.ContainsFunc(e, func(p Estimate) bool { return p.Basis == Unknown })
 }
 
-// isKnown is false if no records are left, or if recent ones are in the remote tier only, so that their size is
-// unknown.
-func (l Log) isKnown() bool {
-	if !l.isMeasurable() {
-		return false
-	}
-
-	records, _ := l.local()
-	hasRecords := slices.ContainsFunc(l.Offsets, func(p measurement.Offsets) bool { return p.Start < p.End })
-	return records > 0 || hasRecords && l.spanMs() == 0
-}
-
-// IsHardlyWritten reports whether the topic has had next to no records, as a dead-letter topic should.
-func (l Log) IsHardlyWritten() bool {
-	var records int64
-	for _, p := range l.Offsets {
-		records += p.End
-	}
-	return l.isMeasurable() && records < hardlyAnyRecords
-}
-
-// Rates returns the rate of each partition for a retention, or nil if they are unknown.
-func (l Log) Rates(retentionMs retention.Limit) []Rate {
-	if !l.isKnown() {
-		return nil
+// Rates returns the rate of each partition, if it keeps its records for retentionMs.
+func (l Log) Rates(retentionMs retention.Limit) Estimates {
+	all, m := make(Estimates, l.Bounds.Partitions), l.meter()
+	if !l.isMeasurable(m) {
+		return all
 	}
 
 	keepsAWeek := retentionMs.Exceeds(retention.AtMost(units.WeekMs - 1))
-	perDay := l.meter()
-	rates := make([]Rate, len(l.Offsets))
-	for id, p := range l.Offsets {
-		span := spanOf(p)
-		average := perDay(p.End-p.Recent, l.periodMs(id, span))
-
-		var days []int64
-		for _, records := range p.Days[:min(len(p.Days), int(span/units.DayMs))] {
-			days = append(days, perDay(records, units.DayMs))
-		}
-
-		switch {
-		case days != nil:
-			rates[id] = rateOfDays(days, average, keepsAWeek)
-		case span >= units.DayMs, l.isAtRetention(id):
-			rates[id] = Rate{average, average}
-		case !l.IsPurged(id):
-			rates[id] = Rate{0, average} // a one-time load looks the same as a topic's first hours
+	shape := l.shape()
+	for id := range all {
+		if p := l.partition(id); p.Failure == nil {
+			average := m.perDay(p.End-p.Recent, l.periodMs(id))
+			all[id] = l.estimate(id, average, dailyBytes(p, m, average, shape), keepsAWeek)
 		}
 	}
-	return rates
+
+	l.inferFromSiblings(all)
+	return all
+}
+
+// estimate is the ladder: the first case that applies decides.
+func (l Log) estimate(id int, average int64, days []int64, keepsAWeek bool) Estimate {
+	p := l.Offsets[id]
+	hasLostRecords := p.Start > 0 && p.Recent == p.Start
+
+	switch {
+	case len(days) > 0:
+		return Estimate{rateOfDays(days, average, keepsAWeek), Days}
+	case spanOf(p) >= units.DayMs, l.isAtRetention(id):
+		return Estimate{Rate{average, average}, Average}
+	case hasLostRecords && !l.Bounds.Expires():
+		return Estimate{Basis: Purged}
+	case hasLostRecords && !p.HasPaused:
+		return Estimate{Rate{average, average}, Refilling}
+	}
+	return Estimate{Rate{0, average}, Young}
+}
+
+// wholeDays returns the records of those days that a partition's log covers.
+func wholeDays(p measurement.Offsets) []int64 {
+	return p.Days[:min(len(p.Days), int(spanOf(p)/units.DayMs))]
+}
+
+// shape returns the days of the largest partition that has any.
+func (l Log) shape() (days []int64) {
+	largest := int64(-1)
+	for id, p := range l.Offsets {
+		if own := wholeDays(p); len(own) > 0 && l.sizeOf(id) > largest {
+			days, largest = own, l.sizeOf(id)
+		}
+	}
+	return days
+}
+
+// dailyBytes returns what a partition got on each whole day, the latest first. If its own days were not counted, its
+// average is spread like the topic's shape.
+func dailyBytes(p measurement.Offsets, m meter, average int64, shape []int64) (days []int64) {
+	if p.Days != nil {
+		for _, records := range wholeDays(p) {
+			days = append(days, m.bytesOf(records))
+		}
+		return days
+	}
+
+	shape = shape[:min(len(shape), int(spanOf(p)/units.DayMs))]
+	var sum int64
+	for _, records := range shape {
+		sum += records
+	}
+	if sum == 0 {
+		return nil
+	}
+
+	for _, records := range shape {
+		days = append(days, saturating.MulDiv(average, records*int64(len(shape)), sum))
+	}
+	return days
 }
 
 // rateOfDays expects the median day, which neither a weekend nor a bulk load moves. days begins with the latest.
 func rateOfDays(days []int64, average int64, keepsAWeek bool) Rate {
-	sorted := slices.Sorted(slices.Values(days))
-	r := Rate{Expected: sorted[(len(sorted)-1)/2], High: max(sorted[len(sorted)-1], average)}
+	r := Rate{Expected: median(days), High: max(slices.Max(days), average)}
+
+	// A record that was dated some days ahead makes those days look empty, also once its time has come.
+	r.Expected = max(r.Expected, min(median(withoutGaps(days)), average))
 	if keepsAWeek { // such a log always holds the quiet days too
 		r.Expected = min(r.Expected, average)
 	}
 
-	if lately := slices.Min(days[:min(2, len(days))]); len(days) > 1 && lately > saturating.MulDiv(average, risePercent, 100) {
+	if lately := slices.Min(days[:min(2, len(days))]); len(days) > 1 && hasRisen(lately, average) {
 		r.Expected = lately
 	}
 	return r
 }
 
-// meter returns a function that converts a number of records in a period to bytes per day.
-func (l Log) meter() func(records, periodMs int64) int64 {
-	local, bytes := l.local()
-	return func(records, periodMs int64) int64 {
-		return saturating.MulDiv(saturating.MulDiv(bytes, records, max(local, 1)), units.DayMs, periodMs)
+func hasRisen(now, usual int64) bool { return now > saturating.MulDiv(usual, risePercent, 100) }
+
+func median(days []int64) int64 { return slices.Sorted(slices.Values(days))[(len(days)-1)/2] }
+
+// withoutGaps omits the empty days between days with records.
+func withoutGaps(days []int64) []int64 {
+	hasRecords := func(days []int64) bool { return len(days) > 0 && slices.Max(days) > 0 }
+
+	var rest []int64
+	for i, day := range days {
+		if day > 0 || !hasRecords(days[:i]) || !hasRecords(days[i+1:]) {
+			rest = append(rest, day)
+		}
 	}
+	return rest
 }
 
-// spanOf is the time that a partition's recent records cover, up to a week. It is 0 if there are none.
-func spanOf(p measurement.Offsets) int64 {
-	switch {
-	case p.Recent == p.End:
-		return 0
-	case p.Recent > p.Start:
-		return units.WeekMs
+// inferFromSiblings gives the partitions without a rate that of the others, if those are being written and store at
+// least as much. A few stray records must not decide for a whole topic.
+func (l Log) inferFromSiblings(all Estimates) {
+	var known Rate
+	var knownBytes, unknownBytes, siblings int64
+	for id, e := range all {
+		if e.Basis == Unknown {
+			unknownBytes += l.sizeOf(id)
+		} else {
+			known, knownBytes, siblings = known.Plus(e.Rate), knownBytes+l.sizeOf(id), siblings+1
+		}
 	}
-	return max(p.RecentAgeMs, 1)
-}
-
-func (l Log) spanMs() int64 {
-	var span int64
-	for _, p := range l.Offsets {
-		span = max(span, spanOf(p))
+	if known.High == 0 || knownBytes == 0 || knownBytes < unknownBytes {
+		return
 	}
-	return span
-}
 
-// periodMs is the time over which a partition's recent records are averaged. Unless retention keeps less, that is at
-// least an hour, so that a burst does not inflate the rate.
-func (l Log) periodMs(id int, span int64) int64 {
-	if l.isAtRetention(id) {
-		return max(spanOf(l.Offsets[id]), units.MinuteMs)
+	for id, e := range all {
+		bytes, isReported := l.Stored.Partitions[int32(id)]
+		if !isReported {
+			bytes = knownBytes / siblings
+		}
+		if e.Basis == Unknown {
+			all[id] = Estimate{known.scaled(bytes, knownBytes), Siblings}
+		}
 	}
-	return max(span, units.HourMs)
-}
-
-// isAtRetention reports whether retention explains how few records a partition has.
-func (l Log) isAtRetention(id int) bool {
-	span := spanOf(l.Offsets[id])
-	isOld := !l.Bounds.Rules.RetentionMs.Exceeds(retention.AtMost(span + span/3))
-	isFull := !l.Bounds.Rules.Tiered && l.Bounds.IsAtSizeLimit(l.Stored.Partitions[int32(id)])
-	return isFull || isOld && l.Offsets[id].Start > 0
-}
-
-// IsPurged reports whether an application deletes a partition's records with DeleteRecords, as Kafka Streams does with
-// its repartition topics. It only holds for a topic that never expires. On any other, a log that is shorter than its
-// retention more likely means that the retention was raised a few hours ago.
-func (l Log) IsPurged(id int) bool {
-	p := l.Offsets[id]
-	return p.Start > 0 && p.Recent == p.Start && spanOf(p) < units.DayMs && !l.Bounds.Expires() && !l.isAtRetention(id)
 }

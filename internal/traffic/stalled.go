@@ -4,6 +4,8 @@
 package traffic
 
 import (
+	"errors"
+
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
@@ -16,16 +18,11 @@ func (l Log) WhyNotDeleting() string {
 	}
 
 	rates := l.Rates(l.Bounds.RetentionMs)
-	for id := range l.Offsets {
-		var perDay int64
-		if rates != nil {
-			perDay = rates[id].High
-		}
-
+	for id := range min(len(l.Offsets), len(rates)) {
 		switch {
 		case l.isBlockedByFuture(id):
 			return "A record with a timestamp in the future keeps Kafka from deleting it."
-		case !l.isBeyondSizeLimit(id, perDay) && !l.hasExpiredSegments(id):
+		case !l.isBeyondSizeLimit(id, rates[id].High) && !l.hasExpiredSegments(id):
 		case l.Bounds.Rules.Tiered:
 			return "Check whether the brokers still copy its segments to the remote tier."
 		default:
@@ -38,7 +35,7 @@ func (l Log) WhyNotDeleting() string {
 // isBeyondSizeLimit allows for what producers write between two retention checks.
 func (l Log) isBeyondSizeLimit(id int, bytesPerDay int64) bool {
 	allowed := max(l.Bounds.MaxBytes(), l.Bounds.Project(retention.Log{BytesPerDay: bytesPerDay}).Peak)
-	return l.Bounds.HasSizeLimit() && l.Stored.Partitions[int32(id)]/2 > allowed
+	return l.Bounds.HasSizeLimit() && l.sizeOf(id)/2 > allowed
 }
 
 // hasExpiredSegments reports whether more than two segments of records are older than the retention. Only the oldest
@@ -60,7 +57,7 @@ func (l Log) hasExpiredSegments(id int) bool {
 	}
 
 	expired := max(0, firstUnexpired-p.LocalStart)
-	bytes := saturating.MulDiv(l.Stored.Partitions[int32(id)], expired, max(p.End-p.LocalStart, 1))
+	bytes := saturating.MulDiv(l.sizeOf(id), expired, max(p.End-p.LocalStart, 1))
 	return bytes/2 > l.Bounds.Rules.SegmentBytes
 }
 
@@ -68,9 +65,9 @@ func (l Log) hasExpiredSegments(id int) bool {
 // with its newest record, and Kafka deletes none of the segments after one that has not expired.
 func (l Log) isBlockedByFuture(id int) bool {
 	p := l.Offsets[id]
-	beginsInFuture := p.RecentAgeMs < -units.HourMs
+	beginsInFuture := errors.Is(p.Failure, ErrFutureTimestamp)
 	isOverdue := retention.AtMost(max(p.OldestAgeMs, spanOf(p)) / 2).Exceeds(l.Bounds.RetentionMs)
 
-	return p.HasFutureRecord && l.Stored.Partitions[int32(id)] > l.Bounds.Rules.SegmentBytes &&
-		(isOverdue || beginsInFuture && p.Start > 0 && l.Bounds.Expires())
+	return p.HasFutureRecord && l.sizeOf(id) > l.Bounds.Rules.SegmentBytes &&
+		(isOverdue || beginsInFuture && l.Bounds.Expires())
 }

@@ -4,6 +4,8 @@
 package traffic
 
 import (
+	"slices"
+
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
@@ -22,28 +24,33 @@ type Usage struct {
 }
 
 // UsageOf measures a topic from its size and the offsets of its partitions.
-func UsageOf(c *plan.Cluster, name string, stored measurement.Stored, partitions []measurement.Offsets) Usage {
-	live, visible := c.Topics[name]
-	if !visible {
-		return Usage{DiskBytes: new(stored.ReplicaBytes * stored.Replicas)}
-	}
-
-	log := Log{c.BoundsOf(live), stored, partitions}
-	usage := Usage{DiskBytes: new(stored.ReplicaBytes * log.Bounds.Replicas)}
-	if !log.isMeasurable() {
+func UsageOf(c *plan.Cluster, name string, stored measurement.Stored, offsets []measurement.Offsets) Usage {
+	usage := Usage{DiskBytes: &stored.Bytes}
+	live, isVisible := c.Topics[name]
+	if !isVisible {
 		return usage
 	}
-	usage.RemoteBytes = log.remoteBytes()
 
-	records, _ := log.local()
-	if isRemoteOnly := records == 0 && log.spanMs() > 0; isRemoteOnly || log.hidesRecordSize() {
+	log := Log{c.BoundsOf(live), stored, offsets}
+	if log.Bounds.Compacts || log.Failure() != nil {
+		return usage
+	}
+
+	m, span := log.meter(), log.spanMs()
+	usage.RemoteBytes = log.remoteBytes(m)
+	if isRemoteOnly := !log.hasLocalRecords() && span > 0; isRemoteOnly || log.hidesRecordSize() {
 		return usage
 	}
 
 	var bytesPerDay, settled int64
-	settles, perDay, span := true, log.meter(), log.spanMs()
-	for id, p := range partitions {
-		average := perDay(p.End-p.Recent, log.periodMs(id, span))
+	settles := true
+	for id, p := range offsets {
+		period := log.periodMs(id)
+		if !log.isAtRetention(id) {
+			period = max(period, span) // a partition that was added has only had its share since
+		}
+
+		average := m.perDay(p.End-p.Recent, period)
 		size, bounded := log.settledSize(id, average)
 		bytesPerDay, settled = saturating.Add(bytesPerDay, average), saturating.Add(settled, size)
 		settles = settles && bounded
@@ -56,13 +63,17 @@ func UsageOf(c *plan.Cluster, name string, stored measurement.Stored, partitions
 	return usage
 }
 
+func (l Log) hasLocalRecords() bool {
+	return slices.ContainsFunc(l.Offsets, func(p measurement.Offsets) bool { return p.LocalStart < p.End })
+}
+
 // hidesRecordSize reports whether most of what the topic stores may be records that DeleteRecords has removed. They
 // stay in their segment, and make the readable ones look larger.
 func (l Log) hidesRecordSize() bool {
 	var deleted, readable int64
 	for id, p := range l.Offsets {
-		isShort := l.Stored.Partitions[int32(id)] < 2*l.Bounds.Rules.SegmentBytes &&
-			2*l.periodMs(id, spanOf(p)) <= l.Bounds.Rules.SegmentMs
+		isShort := l.sizeOf(id) < 2*l.Bounds.Rules.SegmentBytes &&
+			2*l.periodMs(id) <= l.Bounds.Rules.SegmentMs
 		if l.isAtRetention(id) || !isShort {
 			return false
 		}
@@ -75,17 +86,16 @@ func (l Log) hidesRecordSize() bool {
 }
 
 // remoteBytes is nil if the brokers have no records to compare with.
-func (l Log) remoteBytes() *int64 {
+func (l Log) remoteBytes(m meter) *int64 {
 	var remote int64
 	for _, p := range l.Offsets {
 		remote += p.RemoteEnd - p.Start
 	}
 
-	records, bytes := l.local()
-	if records == 0 && remote > 0 {
+	if !l.hasLocalRecords() && remote > 0 {
 		return nil
 	}
-	return new(saturating.MulDiv(bytes, remote, max(records, 1)))
+	return new(m.bytesOf(remote))
 }
 
 // settledSize is the average size of a partition in the steady state, or false if it grows forever.
@@ -98,5 +108,5 @@ func (l Log) settledSize(id int, bytesPerDay int64) (int64, bool) {
 	if _, expires := l.Bounds.RetentionMs.Bounded(); expires {
 		return 0, true
 	}
-	return l.Stored.Partitions[int32(id)], true
+	return l.sizeOf(id), true
 }

@@ -87,7 +87,7 @@ func TestUsage(t *testing.T) {
 		},
 		"idle, without a limit": {keep("-1"), offsets{{Recent: 5, RecentAgeMs: 9 * week, End: 5}}, 0, 0, 3 * stored},
 		"without a limit":       {keep("-1"), offsets{{RecentAgeMs: week, End: 5}}, 0, 1000, unknown},
-		"dated in the future":   {keep("-1"), offsets{{RecentAgeMs: -2 * hour, End: 5}}, unknown, unknown, unknown},
+		"dated in the future":   {keep("-1"), offsets{{Failure: traffic.ErrFutureTimestamp}}, unknown, unknown, unknown},
 		"compacted": {
 			topicconfig.Settings{"cleanup.policy": "compact,delete"},
 			offsets{{RecentAgeMs: week, End: 5}},
@@ -102,9 +102,12 @@ func TestUsage(t *testing.T) {
 			Partitions: int64(len(tt.offsets)), ReplicationFactor: 3,
 			Settings: tt.settings.Over(topicconfig.KafkaDefaults()),
 		}}}
-		got := traffic.UsageOf(&cluster, "t", measurement.Stored{
-			ReplicaBytes: stored, Replicas: 2, Partitions: map[int32]int64{0: stored},
-		}, tt.offsets)
+		sizes := map[int32]int64{}
+		for id := range tt.offsets {
+			sizes[int32(id)] = stored / int64(len(tt.offsets))
+		}
+
+		got := traffic.UsageOf(&cluster, "t", measurement.Stored{Bytes: 3 * stored, Partitions: sizes}, tt.offsets)
 		known := func(n int64) *int64 {
 			if n == unknown {
 				return nil

@@ -1,0 +1,129 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package traffic
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
+)
+
+// ErrFutureTimestamp is the [measurement.Offsets.Failure] of a partition in which every search finds the same record.
+var ErrFutureTimestamp = errors.New("its first record is dated in the future")
+
+// isAhead reports whether a record is dated further ahead than clocks ordinarily differ. A search returns the first
+// record from a timestamp on, so such a record hides all that were written after it.
+func (a Answer) isAhead() bool { return a.IsFound && a.AgeMs < -units.HourMs }
+
+// isTrusted reports whether a search shows where its period begins.
+func (a Answer) isTrusted() bool { return a.Err == nil && !a.isAhead() }
+
+// answers are what the leader of one partition has said. An answer that was not asked for has found nothing.
+type answers struct {
+	id                                measurement.Partition
+	start, localStart, remoteEnd, end Answer
+	oldest, recent, newest            Answer
+	days                              []Answer // from six days ago to one day ago
+	lastHour                          *Answer
+	// previous is the answer to the last search that was sent. Each search for an age asks for a younger record.
+	previous *Answer
+}
+
+// settle answers a search from what is known, if it can.
+func (a *answers) settle(question Question) (found Answer, isSettled bool) {
+	switch {
+	case a.end.Offset == 0:
+		return Answer{}, true
+	case question.Position == Oldest:
+		return Answer{}, false
+	case a.newest.IsFound && a.newest.AgeMs > question.AgeMs:
+		return Answer{}, true
+	case a.previous != nil && (!a.previous.IsFound || a.previous.AgeMs <= question.AgeMs):
+		return *a.previous, true
+	}
+	return Answer{}, false
+}
+
+// latestSearch is where the last of the counted periods begins.
+func (a *answers) latestSearch() Answer {
+	if len(a.days) == 0 {
+		return a.recent
+	}
+	return a.days[len(a.days)-1]
+}
+
+// offsets assembles the answers that can be trusted.
+func (a *answers) offsets() measurement.Offsets {
+	first, err := a.firstDated()
+	if err = cmp.Or(a.end.Err, a.localStart.Err, err); err == nil && !a.oldest.IsFound {
+		err = a.start.Err // otherwise the log starts at its oldest record
+	}
+
+	hasFutureRecord := slices.ContainsFunc([]Answer{a.oldest, a.recent, a.latestSearch(), a.newest}, Answer.isAhead) ||
+		a.lastHour != nil && a.lastHour.isAhead()
+	if err != nil {
+		return measurement.Offsets{Failure: err, HasFutureRecord: hasFutureRecord}
+	}
+
+	p := a.bounds(first)
+	p.HasFutureRecord, p.HasPaused = hasFutureRecord, a.hasPaused()
+	if a.oldest.IsFound {
+		p.OldestAgeMs = a.oldest.AgeMs
+	}
+	if len(a.days) == daysPerWeek-1 && a.latestSearch().isTrusted() {
+		p.Days = a.countDays(p)
+	}
+	return p
+}
+
+// firstDated returns the record from which an average can be taken: the first of the last week, or else the oldest.
+func (a *answers) firstDated() (Answer, error) {
+	switch {
+	case a.recent.isTrusted():
+		return a.recent, nil
+	case a.oldest.isTrusted():
+		return a.oldest, nil
+	}
+	return Answer{}, cmp.Or(a.oldest.Err, ErrFutureTimestamp)
+}
+
+// bounds returns consistent offsets, although records can be appended or deleted between the requests.
+func (a *answers) bounds(recent Answer) measurement.Offsets {
+	p := measurement.Offsets{End: a.end.Offset, Recent: a.end.Offset}
+	if recent.IsFound {
+		p.Recent, p.RecentAgeMs = min(recent.Offset, p.End), recent.AgeMs
+	}
+
+	start := a.start
+	if start.Err != nil {
+		start = a.oldest
+	}
+	p.Start = min(start.Offset, p.Recent)
+	p.LocalStart = min(max(a.localStart.Offset, p.Start), p.End)
+	p.RemoteEnd = max(a.remoteEnd.Offset, p.LocalStart)
+	return p
+}
+
+func (a *answers) countDays(p measurement.Offsets) []int64 {
+	days, dayEnd := make([]int64, 0, daysPerWeek), p.End
+	for _, first := range slices.Backward(a.days) {
+		dayStart := dayEnd
+		if first.IsFound {
+			dayStart = min(max(first.Offset, p.Recent), dayEnd)
+		}
+		days, dayEnd = append(days, dayEnd-dayStart), dayStart
+	}
+	return append(days, dayEnd-p.Recent)
+}
+
+// hasPaused is false if that is unknown.
+func (a *answers) hasPaused() bool {
+	if a.lastHour != nil {
+		return a.lastHour.Err == nil && !a.lastHour.IsFound
+	}
+	return a.newest.IsFound && a.newest.AgeMs > units.HourMs
+}

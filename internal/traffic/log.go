@@ -1,0 +1,127 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package traffic
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
+)
+
+// A topic has hardly been written if it has had fewer than hardlyAnyRecords in its whole life.
+const hardlyAnyRecords = 100
+
+var errNotRead = errors.New("its offsets were not read")
+
+// Log is the evidence about one topic.
+type Log struct {
+	Bounds  plan.Bounds
+	Stored  measurement.Stored
+	Offsets []measurement.Offsets // by partition
+}
+
+// partition returns the offsets of a partition, which may be a failure.
+func (l Log) partition(id int) measurement.Offsets {
+	if id >= len(l.Offsets) {
+		return measurement.Offsets{Failure: errNotRead}
+	}
+	return l.Offsets[id]
+}
+
+// sizeOf is what the leader of a partition stores.
+func (l Log) sizeOf(id int) int64 { return l.Stored.Partitions[int32(id)] }
+
+// Failure returns why the records of a partition cannot be placed in time, or nil if those of all partitions can.
+func (l Log) Failure() error {
+	for id := range int(l.Bounds.Partitions) {
+		if err := l.partition(id).Failure; err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// OldestAgeMs is the age of a partition's first record, or 0 if it is unknown.
+func (l Log) OldestAgeMs(id int) int64 { return l.partition(id).OldestAgeMs }
+
+// IsHardlyWritten reports whether the topic has had next to no records, as a dead-letter topic should.
+func (l Log) IsHardlyWritten() bool {
+	var records int64
+	for _, p := range l.Offsets {
+		records += p.End
+	}
+	return !l.Bounds.Compacts && l.Failure() == nil && records < hardlyAnyRecords
+}
+
+// meter converts records to bytes.
+type meter struct{ records, bytes int64 }
+
+// meter compares the records on the brokers with their size, in the partitions of which both are known.
+func (l Log) meter() (m meter) {
+	for id, p := range l.Offsets {
+		bytes, isReported := l.Stored.Partitions[int32(id)]
+		if isReported && p.LocalStart < p.End { // otherwise only deleted records are left
+			m.records, m.bytes = m.records+p.End-p.LocalStart, m.bytes+bytes
+		}
+	}
+	return m
+}
+
+func (m meter) bytesOf(records int64) int64 {
+	return saturating.MulDiv(m.bytes, records, max(m.records, 1))
+}
+
+// perDay converts a number of records in a period to bytes per day.
+func (m meter) perDay(records, periodMs int64) int64 {
+	return saturating.MulDiv(m.bytesOf(records), units.DayMs, periodMs)
+}
+
+// isMeasurable is false if offsets have gaps from compaction, if no records are left, or if recent ones are in the
+// remote tier only, so that their size is unknown.
+func (l Log) isMeasurable(m meter) bool {
+	hasRecords := slices.ContainsFunc(l.Offsets, func(p measurement.Offsets) bool { return p.Start < p.End })
+	return !l.Bounds.Compacts && (m.records > 0 || hasRecords && l.spanMs() == 0)
+}
+
+// spanOf is the time that a partition's recent records cover. It is 0 if there are none.
+func spanOf(p measurement.Offsets) int64 {
+	switch {
+	case p.Recent == p.End:
+		return 0
+	case p.Recent > p.Start:
+		return units.WeekMs
+	}
+	return max(p.RecentAgeMs, 1)
+}
+
+// spanMs is the longest span of a partition, up to a week.
+func (l Log) spanMs() int64 {
+	var span int64
+	for _, p := range l.Offsets {
+		span = max(span, spanOf(p))
+	}
+	return min(span, units.WeekMs)
+}
+
+// periodMs is the time over which a partition's recent records are averaged. Unless retention keeps less, that is at
+// least an hour, so that a burst does not inflate the rate.
+func (l Log) periodMs(id int) int64 {
+	if l.isAtRetention(id) {
+		return max(spanOf(l.Offsets[id]), units.MinuteMs)
+	}
+	return max(spanOf(l.Offsets[id]), units.HourMs)
+}
+
+// isAtRetention reports whether retention explains how few records a partition has.
+func (l Log) isAtRetention(id int) bool {
+	span := spanOf(l.Offsets[id])
+	isOld := !l.Bounds.Rules.RetentionMs.Exceeds(retention.AtMost(span + span/3))
+	isFull := !l.Bounds.Rules.Tiered && l.Bounds.IsAtSizeLimit(l.sizeOf(id))
+	return isFull || isOld && l.Offsets[id].Start > 0
+}
