@@ -128,24 +128,10 @@ func (c *ClusterReader) metadataByBroker(
 		return nil
 	}
 
-	var mu sync.Mutex
-	var group sync.WaitGroup
-	responses := map[int64]*kmsg.MetadataResponse{}
-	for _, broker := range snapshot.Brokers {
-		group.Go(func() {
-			request := kmsg.NewPtrMetadataRequest()
-			request.Topics, request.AllowAutoTopicCreation = topics, false
-			response, _, err := sendRequest[*kmsg.MetadataResponse](ctx, oneBroker{c.conn, broker.ID}, request)
-			if err != nil {
-				return
-			}
-
-			mu.Lock()
-			defer mu.Unlock()
-			responses[broker.ID] = response
-		})
-	}
-	group.Wait()
-
+	responses, _ := askEach[*kmsg.MetadataResponse](ctx, c.conn, snapshot.Brokers, func() kmsg.Request {
+		request := kmsg.NewPtrMetadataRequest()
+		request.Topics, request.AllowAutoTopicCreation = topics, false
+		return request
+	})
 	return responses
 }

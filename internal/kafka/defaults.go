@@ -32,30 +32,30 @@ const probeName = "kafkastorage-defaults-probe"
 
 // defaults sends a validate-only CreateTopics request without settings. The response has the controller's static
 // defaults, which are the effective ones and in KRaft may differ from what a broker reports. If a policy or an ACL
-// rejects the request, or the cluster is too old to return settings, a broker's settings are the fallback. A read-only
-// principal skips the request, because authorizers log and count denials.
+// rejects the request, the controller does not respond, or the cluster is too old to return settings, a broker's
+// settings are the fallback. A read-only principal skips the request, because authorizers log and count denials.
 func (c *ClusterReader) defaults(ctx context.Context, snapshot *Snapshot, isReadOnly bool) (Defaults, error) {
 	if isReadOnly {
 		return c.defaultsFromBroker(ctx, snapshot, Defaults{})
 	}
 
+	probing, cancel := c.conn.withTimeout(ctx, c.conn.config.attemptTimeout())
+	defer cancel()
+
 	var defaults Defaults
 	var err error
 	for _, name := range c.probeNames(snapshot) {
-		if defaults, err = c.defaultsFromCreate(ctx, name); !IsAuthorization(err) {
+		if defaults, err = c.defaultsFromCreate(probing, name); !IsAuthorization(err) {
 			break
 		}
 	}
 
-	if err == nil && len(defaults.Settings) > 0 {
+	switch {
+	case err == nil && len(defaults.Settings) > 0:
 		return defaults, nil
-	}
-
-	var rejected *Error
-	if err != nil && !errors.As(err, &rejected) {
+	case isCancelled(err):
 		return Defaults{}, err
 	}
-
 	return c.defaultsFromBroker(ctx, snapshot, defaults)
 }
 

@@ -4,14 +4,14 @@
 package kafka
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"strings"
 
-	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
@@ -37,36 +37,39 @@ func (u *Usage) cachedDisks(ctx context.Context, cache *once[measurement.Disks])
 	return cache.get(func() (measurement.Disks, error) { return u.readDisks(ctx, snapshot) })
 }
 
+// readDisks only fails if no broker reports its disks. kadm's request to all brokers would first need metadata from one
+// that it draws, which may be dead.
 func (u *Usage) readDisks(ctx context.Context, snapshot *Snapshot) (measurement.Disks, error) {
-	const request = "DescribeLogDirs"
-	responses, err := readFromBrokers(ctx, u.conn, func(ctx context.Context) (kadm.DescribedAllLogDirs, error) {
-		return kadm.NewClient(u.conn.kgo).DescribeAllLogDirs(ctx, nil)
+	responses, err := askEach[*kmsg.DescribeLogDirsResponse](ctx, u.conn, snapshot.Brokers, func() kmsg.Request {
+		return kmsg.NewPtrDescribeLogDirsRequest()
 	})
-	var failed *kadm.ShardErrors
-	if errors.As(err, &failed) {
-		if err = failed.Errs[0].Err; !failed.AllFailed {
-			err = nil // the other responses show which broker is missing
+	for broker, response := range responses {
+		if response.ErrorCode != 0 {
+			err = logDirsError(response.ErrorCode)
+			delete(responses, broker)
 		}
 	}
-	var response *kerr.Error
-	switch {
-	case errors.As(err, &response):
-		return measurement.Disks{}, newError(request, "", response.Code, nil, "the cluster")
-	case err != nil && isUnsupported(err):
-		return measurement.Disks{}, &UnsupportedError{Request: request}
-	case err != nil:
-		return measurement.Disks{}, &UnreachableError{Request: request, Servers: u.conn.config.Servers, Cause: err}
-	case u.isDenied(ctx, responses, snapshot):
-		return measurement.Disks{}, newError(request, "", kerr.ClusterAuthorizationFailed.Code, nil, "the cluster")
+	if len(responses) == 0 && err != nil {
+		return measurement.Disks{}, err
+	}
+
+	if u.isDenied(ctx, responses, snapshot) {
+		return measurement.Disks{}, logDirsError(kerr.ClusterAuthorizationFailed.Code)
 	}
 	return disksFrom(responses, snapshot), nil
 }
 
+func logDirsError(code int16) error { return newError("DescribeLogDirs", "", code, nil, "the cluster") }
+
 // isDenied recognizes how Kafka before 3.2 denies the request: no broker lists a directory, although it must have one
 // (KafkaApis.handleDescribeLogDirsRequest).
-func (u *Usage) isDenied(ctx context.Context, responses kadm.DescribedAllLogDirs, snapshot *Snapshot) bool {
-	if len(responses.Sorted()) > 0 {
-		return false
+func (u *Usage) isDenied(
+	ctx context.Context, responses map[int64]*kmsg.DescribeLogDirsResponse, snapshot *Snapshot,
+) bool {
+	for _, response := range responses {
+		if len(response.Dirs) > 0 {
+			return false
+		}
 	}
 
 	capabilities, err := u.cluster.Capabilities(ctx)
@@ -75,28 +78,31 @@ func (u *Usage) isDenied(ctx context.Context, responses kadm.DescribedAllLogDirs
 }
 
 // disksFrom adds up the log directories, except remote ones.
-func disksFrom(responses kadm.DescribedAllLogDirs, snapshot *Snapshot) measurement.Disks {
+func disksFrom(responses map[int64]*kmsg.DescribeLogDirsResponse, snapshot *Snapshot) measurement.Disks {
 	disks := measurement.Disks{
 		Brokers:      map[int64]measurement.Disk{},
 		Unresponsive: unresponsiveBrokers(responses, snapshot),
 	}
-	for _, described := range responses.Sorted() {
-		if strings.HasPrefix(described.Dir, "remote://") {
-			continue
-		}
+	for _, broker := range slices.Sorted(maps.Keys(responses)) {
+		dirs := responses[broker].Dirs
+		slices.SortFunc(dirs, func(a, b kmsg.DescribeLogDirsResponseDir) int { return cmp.Compare(a.Dir, b.Dir) })
 
-		dir := logDirFrom(described)
-		if described.Err != nil {
-			disks.Offline = append(disks.Offline, dir)
-			continue
+		for _, described := range dirs {
+			switch {
+			case strings.HasPrefix(described.Dir, "remote://"):
+			case described.ErrorCode != 0:
+				disks.Offline = append(disks.Offline, logDirFrom(broker, described))
+			default:
+				disks.Dirs = append(disks.Dirs, logDirFrom(broker, described))
+			}
 		}
+	}
 
-		disks.Dirs = append(disks.Dirs, dir)
-		if dir.TotalBytes > 0 {
-			broker := disks.Brokers[dir.Broker]
-			broker.TotalBytes += dir.TotalBytes
-			broker.UsedBytes += dir.UsedBytes
-			disks.Brokers[dir.Broker] = broker
+	for _, dir := range disks.Dirs {
+		if sum := disks.Brokers[dir.Broker]; dir.TotalBytes > 0 {
+			sum.TotalBytes += dir.TotalBytes
+			sum.UsedBytes += dir.UsedBytes
+			disks.Brokers[dir.Broker] = sum
 		}
 	}
 
@@ -106,9 +112,9 @@ func disksFrom(responses kadm.DescribedAllLogDirs, snapshot *Snapshot) measureme
 	return disks
 }
 
-func logDirFrom(described kadm.DescribedLogDir) measurement.LogDir {
+func logDirFrom(broker int64, described kmsg.DescribeLogDirsResponseDir) measurement.LogDir {
 	dir := measurement.LogDir{
-		Broker:   int64(described.Broker),
+		Broker:   broker,
 		Path:     described.Dir,
 		Cordoned: described.IsCordoned,
 		Replicas: map[measurement.Partition]int64{},
@@ -117,20 +123,22 @@ func logDirFrom(described kadm.DescribedLogDir) measurement.LogDir {
 		dir.TotalBytes, dir.UsedBytes = described.TotalBytes, max(0, described.TotalBytes-described.UsableBytes)
 	}
 
-	described.Topics.Each(func(p kadm.DescribedLogDirPartition) {
-		if !p.IsFuture { // the target of a move between directories
-			dir.Replicas[measurement.Partition{Topic: p.Topic, ID: p.Partition}] = p.Size
+	for _, topic := range described.Topics {
+		for _, p := range topic.Partitions {
+			if !p.IsFuture { // the target of a move between directories
+				dir.Replicas[measurement.Partition{Topic: topic.Topic, ID: p.Partition}] = p.Size
+			}
 		}
-	})
+	}
 	return dir
 }
 
-func unresponsiveBrokers(responses kadm.DescribedAllLogDirs, snapshot *Snapshot) []int64 {
+func unresponsiveBrokers(responses map[int64]*kmsg.DescribeLogDirsResponse, snapshot *Snapshot) []int64 {
 	brokers := map[int64]bool{}
 	for _, topic := range snapshot.Topics {
 		for _, assignment := range topic.Assignments {
 			for _, broker := range assignment.Replicas {
-				if _, responded := responses[int32(broker)]; !responded {
+				if responses[broker] == nil {
 					brokers[broker] = true
 				}
 			}

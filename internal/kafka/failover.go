@@ -4,15 +4,22 @@
 package kafka
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"net"
+	"os"
+	"sync"
 
+	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 )
 
-// maxRedraws is how often a read is repeated that has met a known silent broker. The read may not need that broker: the
-// client library draws any broker for the metadata, and gives up if it draws the same one twice.
+// maxRedraws is how often a read is repeated that could not connect to a broker. The read may not need that broker:
+// the client library draws any broker for the metadata, and gives up if it draws the same one twice.
 const maxRedraws = 3
 
 // readFromBrokers is for reads that only certain brokers can answer, so that the client library cannot fail over. It
@@ -35,13 +42,21 @@ func readFromBrokers[T any](
 		case err == nil:
 		case c.turnedAway.Load() != turnedAway, c.silent.count() != silent:
 			return retriable(err)
-		case errors.Is(err, errSilent) && redraws > 0:
+		case isUnconnected(err) && redraws > 0:
 			redraws--
 			return retriable(err)
 		}
 		return nil
 	})
 	return result, err
+}
+
+// isUnconnected reports whether a connection was refused or closed, or its broker is known to be silent. Unlike after a
+// timeout, another attempt then costs next to nothing.
+func isUnconnected(err error) bool {
+	var network *net.OpError
+	isRefused := errors.As(err, &network) && network.Op == "dial" || errors.Is(err, errProxyHandshake)
+	return (isRefused || kgo.IsRetryableBrokerErr(err)) && !is(context.DeadlineExceeded, os.ErrDeadlineExceeded)(err)
 }
 
 // sender sends a request, and returns the response and the name of the responding broker.
@@ -60,8 +75,34 @@ func (b oneBroker) send(ctx context.Context, request kmsg.Request) (kmsg.Respons
 	response, err := readFromBrokers(ctx, b.conn, func(ctx context.Context) (kmsg.Response, error) {
 		return b.conn.kgo.Broker(int(b.id)).Request(ctx, request)
 	})
-	if err != nil {
-		return nil, name, &UnreachableError{Request: kmsg.NameForKey(request.Key()), Broker: name, Cause: err}
+	switch {
+	case err == nil:
+		return response, name, nil
+	case isUnsupported(err):
+		return nil, name, &UnsupportedError{Request: kmsg.NameForKey(request.Key())}
 	}
-	return response, name, nil
+	return nil, name, &UnreachableError{Request: kmsg.NameForKey(request.Key()), Broker: name, Cause: err}
+}
+
+// askEach sends a request to all brokers at once. It returns the responses by broker ID, and the failure of the first
+// broker that has none.
+func askEach[Response kmsg.Response](
+	ctx context.Context, c *connection, brokers []placement.Broker, newRequest func() kmsg.Request,
+) (map[int64]Response, error) {
+	all, failures := make([]Response, len(brokers)), make([]error, len(brokers))
+	var requests sync.WaitGroup
+	for i, broker := range brokers {
+		requests.Go(func() {
+			all[i], _, failures[i] = sendRequest[Response](ctx, oneBroker{c, broker.ID}, newRequest())
+		})
+	}
+	requests.Wait()
+
+	responses := map[int64]Response{}
+	for i, broker := range brokers {
+		if failures[i] == nil {
+			responses[broker.ID] = all[i]
+		}
+	}
+	return responses, cmp.Or(failures...)
 }

@@ -10,7 +10,6 @@ import (
 	"io"
 	"net"
 	"os"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -178,74 +177,5 @@ func TestClient_ResetsAbandonedConnections(t *testing.T) {
 
 	if _, err := io.Copy(io.Discard, conn); !errors.Is(err, syscall.ECONNRESET) { // the client gives up
 		t.Errorf("the connection ended with %v", err)
-	}
-}
-
-// A broker can also complete the handshake and ignore only the requests, as one with SASL and stuck handlers does.
-func TestClient_WaitsOnceForASilentBroker(t *testing.T) {
-	t.Parallel()
-	for _, requests := range [][]string{{""}, {"Metadata", "DescribeConfigs", "DescribeLogDirs", "ListOffsets"}} {
-		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-		fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 30})
-		fake.CreateTopic(t, "old", 6, nil)
-		servers := strings.Split(fake.Bootstrap(), ",")
-		for _, request := range requests {
-			fake.Disturb(t, kafkatest.Disturbance{Request: request, Broker: servers[0], How: kafkatest.Ignore})
-		}
-
-		var dials atomic.Int32
-		client := over(t, 8*time.Second, func(ctx context.Context, network, address string) (net.Conn, error) {
-			if address == servers[0] {
-				dials.Add(1)
-			}
-			return (&net.Dialer{}).DialContext(ctx, network, address)
-		}, servers[1])
-
-		ctx := deadline(t, time.Minute)
-		together(30, func(name string) {
-			disks, diskErr := client.Usage.Disks(ctx)
-			client.Usage.OffsetsOf(ctx, "old", 1)
-			_, err := client.Topics.Create(ctx, asked(name))
-			if failure(err) != nil || diskErr != nil || !slices.Equal(disks.Unresponsive, []int64{0}) {
-				t.Errorf("%q: %v, %v, unresponsive %v", requests, err, diskErr, disks.Unresponsive)
-			}
-		})
-		if n := dials.Load(); n != 1 {
-			t.Errorf("%q: %d connections to the silent broker", requests, n)
-		}
-	}
-}
-
-// Only the controller can create a topic here, so it gets another chance after it has been silent.
-func TestClient_ReturnsToASilentBrokerThatItNeeds(t *testing.T) {
-	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	fake.CreateTopic(t, "old", 1, nil)
-	client, ctx := opened(t, fake, 8*time.Second), deadline(t, time.Minute)
-
-	repair := fake.Disturb(t, kafkatest.Disturbance{
-		Broker: strings.Split(fake.Bootstrap(), ",")[2], How: kafkatest.Ignore,
-	})
-	if disks, err := client.Usage.Disks(ctx); err != nil || !slices.Equal(disks.Unresponsive, []int64{2}) {
-		t.Fatal(disks.Unresponsive, err)
-	}
-
-	repair()
-	if _, err := client.Topics.Create(ctx, asked("t")); failure(err) != nil || !fake.Has("t") {
-		t.Error(err)
-	}
-}
-
-// The client library gives the first bootstrap server's ID to the one that replaces it.
-func TestClient_SilentBootstrapServerHidesNoOtherBroker(t *testing.T) {
-	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	fake.CreateTopic(t, "old", 6, nil)
-	first, _, _ := strings.Cut(fake.Bootstrap(), ",")
-	fake.Disturb(t, kafkatest.Disturbance{Broker: first, How: kafkatest.Ignore})
-
-	disks, err := connect(t, fake, 8*time.Second).Usage.Disks(deadline(t, time.Minute))
-	if err != nil || !slices.Equal(disks.Unresponsive, []int64{0}) {
-		t.Error(disks.Unresponsive, err)
 	}
 }

@@ -34,15 +34,29 @@ type silentBrokers struct {
 	log      *eventLog
 
 	mu      sync.Mutex
-	silent  []string                             // addresses
-	found   int                                  // how often a broker has been added to silent
-	open    map[net.Conn]string                  // the address of each connection
-	pending map[kgo.BrokerMetadata][]*time.Timer // one for each unanswered local request, oldest first
+	silent  []string                                // addresses
+	found   int                                     // how often a broker has been added to silent
+	open    map[net.Conn]string                     // the address of each connection
+	pending map[kgo.BrokerMetadata][]pendingRequest // oldest first
+}
+
+// pendingRequest has not been answered yet. Its timer is nil unless the broker has no reason to keep it waiting.
+type pendingRequest struct {
+	key   kmsg.Key
+	timer *time.Timer
+}
+
+func (r pendingRequest) mayTakeLong() bool { return !slices.Contains(localRequests, r.key) }
+
+func (r pendingRequest) stop() {
+	if r.timer != nil {
+		r.timer.Stop()
+	}
 }
 
 // watch wraps the function that opens connections.
 func (s *silentBrokers) watch(dial dialFunc) dialFunc {
-	s.open, s.pending = map[net.Conn]string{}, map[kgo.BrokerMetadata][]*time.Timer{}
+	s.open, s.pending = map[net.Conn]string{}, map[kgo.BrokerMetadata][]pendingRequest{}
 
 	return func(ctx context.Context, network, address string) (net.Conn, error) {
 		if s.contains(address) {
@@ -65,16 +79,21 @@ func (s *silentBrokers) watch(dial dialFunc) dialFunc {
 	}
 }
 
-// OnBrokerWrite is called by the client library after it has sent a request.
+// OnBrokerWrite is called by the client library after it has sent a request. A broker handles the requests of a
+// connection in order, so one that is busy with a search or a forwarded request of ours is not silent.
 func (s *silentBrokers) OnBrokerWrite(meta kgo.BrokerMetadata, key int16, _ int, _, _ time.Duration, err error) {
-	if err != nil || !slices.Contains(localRequests, kmsg.Key(key)) {
+	if err != nil {
 		return
 	}
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	timer := time.AfterFunc(s.patience, func() { s.add(addressOf(meta.Host, meta.Port)) })
-	s.pending[meta] = append(s.pending[meta], timer)
+
+	request := pendingRequest{key: kmsg.Key(key)}
+	if !request.mayTakeLong() && !slices.ContainsFunc(s.pending[meta], pendingRequest.mayTakeLong) {
+		request.timer = time.AfterFunc(s.patience, func() { s.add(addressOf(meta.Host, meta.Port)) })
+	}
+	s.pending[meta] = append(s.pending[meta], request)
 }
 
 // OnBrokerRead is called by the client library after it has read a response.
@@ -82,9 +101,10 @@ func (s *silentBrokers) OnBrokerRead(meta kgo.BrokerMetadata, key int16, _ int, 
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
-	if timers := s.pending[meta]; len(timers) > 0 && slices.Contains(localRequests, kmsg.Key(key)) {
-		timers[0].Stop()
-		s.pending[meta] = timers[1:]
+	pending := s.pending[meta]
+	if i := slices.IndexFunc(pending, func(r pendingRequest) bool { return r.key == kmsg.Key(key) }); i >= 0 {
+		pending[i].stop()
+		s.pending[meta] = slices.Delete(pending, i, i+1)
 	}
 }
 
@@ -93,8 +113,8 @@ func (s *silentBrokers) OnBrokerDisconnect(meta kgo.BrokerMetadata, conn net.Con
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
-	for _, timer := range s.pending[meta] {
-		timer.Stop()
+	for _, request := range s.pending[meta] {
+		request.stop()
 	}
 	delete(s.pending, meta)
 	delete(s.open, conn)
