@@ -319,7 +319,9 @@ type Request struct {
 }
 
 func (f *Fake) note(request kmsg.Request) {
-	noted := Request{Name: kmsg.NameForKey(request.Key()), ValidateOnly: validateOnly(request), Searches: searches(request)}
+	noted := Request{
+		Name: kmsg.NameForKey(request.Key()), ValidateOnly: validateOnly(request), Searches: searches(request),
+	}
 	add := func(topic *string) {
 		if topic != nil {
 			noted.Topics = append(noted.Topics, *topic)

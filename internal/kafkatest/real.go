@@ -135,6 +135,9 @@ func startReal(opts RealOptions) (_ *Real, err error) {
 	}
 
 	r := &Real{opts: opts}
+	if opts.Relayed {
+		r.Relay = newRelay()
+	}
 	if r.dir, err = os.MkdirTemp("", "kafkatest-"); err != nil {
 		return nil, err
 	}
@@ -271,18 +274,12 @@ func (r *Real) configure() (files []string, err error) {
 		return nil, err
 	}
 
-	if r.opts.Relayed {
-		r.Relay = newRelay()
-	}
-
 	for n := range nodes {
 		broker := fmt.Sprintf("127.0.0.1:%d", ports[n])
 		properties := sharedProperties(r.opts)
 		properties["listeners"] = "PLAINTEXT://" + broker
-		if r.opts.Relayed {
-			if broker, err = r.Relay.serve(broker); err != nil {
-				return nil, err
-			}
+		if broker, err = r.advertise(broker); err != nil {
+			return nil, err
 		}
 
 		properties["advertised.listeners"] = "PLAINTEXT://" + broker
@@ -317,6 +314,14 @@ func (r *Real) configure() (files []string, err error) {
 	}
 
 	return files, nil
+}
+
+// advertise returns the address at which clients reach a broker.
+func (r *Real) advertise(broker string) (string, error) {
+	if r.Relay == nil {
+		return broker, nil
+	}
+	return r.Relay.serve(broker)
 }
 
 // addKRaftProperties makes the node with this index a combined broker and controller.

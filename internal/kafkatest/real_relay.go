@@ -104,12 +104,13 @@ func forward(client net.Conn, address string) {
 	}()
 
 	for {
-		frame := make([]byte, 4)
-		if _, err := io.ReadFull(broker, frame); err != nil {
+		var size uint32
+		if binary.Read(broker, binary.BigEndian, &size) != nil {
 			return
 		}
 
-		frame = append(frame, make([]byte, binary.BigEndian.Uint32(frame))...)
+		frame := make([]byte, 4+size)
+		binary.BigEndian.PutUint32(frame, size)
 		if _, err := io.ReadFull(broker, frame[4:]); err != nil {
 			return
 		}

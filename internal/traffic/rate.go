@@ -95,7 +95,7 @@ func (l Log) estimate(id int, average int64, days []int64, keepsAWeek bool) Esti
 
 	switch {
 	case len(days) > 0:
-		return Estimate{rateOfDays(days, average, keepsAWeek), Days}
+		return Estimate{rateOfDays(days, average, keepsAWeek, !p.HasPaused), Days}
 	case spanOf(p) >= units.DayMs, l.isAtRetention(id):
 		return Estimate{Rate{average, average}, Average}
 	case hasLostRecords && !l.Bounds.Expires():
@@ -148,11 +148,13 @@ func dailyBytes(p measurement.Offsets, m meter, average int64, shape []int64) (d
 }
 
 // rateOfDays expects the median day, which neither a weekend nor a bulk load moves. days begins with the latest.
-func rateOfDays(days []int64, average int64, keepsAWeek bool) Rate {
+func rateOfDays(days []int64, average int64, keepsAWeek, isWritten bool) Rate {
 	r := Rate{Expected: median(days), High: max(slices.Max(days), average)}
 
-	// A record that was dated some days ahead makes those days look empty, also once its time has come.
-	r.Expected = max(r.Expected, min(median(withoutGaps(days)), average))
+	// A record that was dated some days ahead makes those days look empty, even after its time has come.
+	if isWritten && slices.Contains(days, 0) {
+		r.Expected = max(r.Expected, average)
+	}
 	if keepsAWeek { // such a log always holds the quiet days too
 		r.Expected = min(r.Expected, average)
 	}
@@ -166,19 +168,6 @@ func rateOfDays(days []int64, average int64, keepsAWeek bool) Rate {
 func hasRisen(now, usual int64) bool { return now > saturating.MulDiv(usual, risePercent, 100) }
 
 func median(days []int64) int64 { return slices.Sorted(slices.Values(days))[(len(days)-1)/2] }
-
-// withoutGaps omits the empty days between days with records.
-func withoutGaps(days []int64) []int64 {
-	hasRecords := func(days []int64) bool { return len(days) > 0 && slices.Max(days) > 0 }
-
-	var rest []int64
-	for i, day := range days {
-		if day > 0 || !hasRecords(days[:i]) || !hasRecords(days[i+1:]) {
-			rest = append(rest, day)
-		}
-	}
-	return rest
-}
 
 // inferFromSiblings gives the partitions without a rate that of the others, if those are being written and store at
 // least as much. A few stray records must not decide for a whole topic.

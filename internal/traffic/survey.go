@@ -152,7 +152,9 @@ func (s *survey) largest(topics []Subject) []*answers {
 			continue
 		}
 
-		slices.SortStableFunc(partitions, func(a, b *answers) int { return cmp.Compare(sizes[b.id.ID], sizes[a.id.ID]) })
+		slices.SortStableFunc(partitions, func(a, b *answers) int {
+			return cmp.Compare(sizes[b.id.ID], sizes[a.id.ID])
+		})
 		if s.isTiered {
 			partitions = partitions[:1]
 		}

@@ -14,8 +14,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
-const hour, day int64 = 3_600_000, 24 * 3_600_000
-
 // A replica has 604,800,000 bytes, which are 1,000 per second if all are from the last week. Three
 // replicas that keep 23 hours, in segments of two hours, settle at a day of writes each, plus the six minutes until
 // the next retention check and the deletion of the files.
@@ -87,7 +85,9 @@ func TestUsage(t *testing.T) {
 		},
 		"idle, without a limit": {keep("-1"), offsets{{Recent: 5, RecentAgeMs: 9 * week, End: 5}}, 0, 0, 3 * stored},
 		"without a limit":       {keep("-1"), offsets{{RecentAgeMs: week, End: 5}}, 0, 1000, unknown},
-		"dated in the future":   {keep("-1"), offsets{{Failure: traffic.ErrFutureTimestamp}}, unknown, unknown, unknown},
+		"dated in the future": {
+			keep("-1"), offsets{{Failure: traffic.ErrFutureTimestamp}}, unknown, unknown, unknown,
+		},
 		"compacted": {
 			topicconfig.Settings{"cleanup.policy": "compact,delete"},
 			offsets{{RecentAgeMs: week, End: 5}},

@@ -1,0 +1,116 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package traffic_test
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
+)
+
+const hour, day int64 = 3_600_000, 24 * 3_600_000
+
+// ages are the records of a partition in the order of their offsets, each as its age in hours.
+type ages []float64
+
+// daily returns evenly spaced records for each day, which is given with the latest first.
+func daily(counts ...int) (all ages) {
+	for daysAgo, count := range slices.Backward(counts) {
+		for i := range count {
+			all = append(all, float64(24*(daysAgo+1))-24*float64(i)/float64(count))
+		}
+	}
+	return all
+}
+
+// with inserts a record with any age at the time when the others were writtenAgo hours old.
+func (a ages) with(age, writtenAgo float64) ages {
+	return slices.Insert(slices.Clone(a), slices.IndexFunc(a, func(own float64) bool { return own <= writtenAgo }), age)
+}
+
+// cluster has topics whose records each have one byte, and answers for their leaders.
+type cluster struct {
+	partitions []ages
+	// deleted is the number of records before the first of each partition.
+	deleted  int64
+	settings topicconfig.Settings
+	fails    func(traffic.Question, measurement.Partition) bool
+
+	searches map[string]int // by topic
+}
+
+func (c *cluster) Ask(q traffic.Question, all []measurement.Partition) map[measurement.Partition]traffic.Answer {
+	answers := map[measurement.Partition]traffic.Answer{}
+	for _, id := range all {
+		if q.Position >= traffic.Oldest {
+			c.searches[id.Topic]++
+		}
+
+		answers[id] = c.answer(q, c.partitions[id.ID])
+		if c.fails != nil && c.fails(q, id) {
+			answers[id] = traffic.Answer{Err: errors.New("no answer")}
+		}
+	}
+	return answers
+}
+
+func (c *cluster) answer(q traffic.Question, records ages) traffic.Answer {
+	var i int
+	switch q.Position {
+	case traffic.LogStart, traffic.LocalStart, traffic.RemoteEnd:
+		return traffic.Answer{IsFound: true, Offset: c.deleted}
+	case traffic.LogEnd:
+		return traffic.Answer{IsFound: true, Offset: c.deleted + int64(len(records))}
+	case traffic.Newest:
+		i = slices.Index(records, slices.Min(append(ages{1e9}, records...)))
+	case traffic.Since:
+		i = slices.IndexFunc(records, func(age float64) bool { return age*float64(hour) <= float64(q.AgeMs) })
+	case traffic.Oldest:
+	}
+
+	if i < 0 || len(records) == 0 {
+		return traffic.Answer{}
+	}
+	return traffic.Answer{IsFound: true, Offset: c.deleted + int64(i), AgeMs: int64(records[i] * float64(hour))}
+}
+
+func (c *cluster) subject(name string) traffic.Subject {
+	stored := measurement.Stored{Partitions: map[int32]int64{}}
+	for id, records := range c.partitions {
+		stored.Partitions[int32(id)] = int64(len(records))
+		stored.ReplicaBytes += int64(len(records))
+	}
+	return traffic.Subject{
+		Name: name, Partitions: int64(len(c.partitions)), IsTiered: c.settings.IsTiered(), Stored: stored,
+	}
+}
+
+// survey reads some copies of the topic.
+func (c *cluster) survey(topics int) measurement.Logs {
+	var subjects []traffic.Subject
+	for i := range topics {
+		subjects = append(subjects, c.subject(fmt.Sprint("t", i)))
+	}
+
+	c.searches = map[string]int{}
+	return traffic.Survey(c, subjects)
+}
+
+func (c *cluster) log() traffic.Log {
+	state := plan.State{Partitions: int64(len(c.partitions)), Settings: c.settings.Over(topicconfig.KafkaDefaults())}
+	return traffic.Log{
+		Bounds: new(plan.Cluster).BoundsOf(state), Stored: c.subject("").Stored, Offsets: c.survey(1)["t0"],
+	}
+}
+
+func keeping(hours int64) topicconfig.Settings {
+	return topicconfig.Settings{"retention.ms": fmt.Sprint(max(hours*hour, -1))}
+}
+
+var tiered = topicconfig.Settings{"remote.storage.enable": "true", "retention.ms": "-1", "local.retention.ms": "1"}

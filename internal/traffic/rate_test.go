@@ -1,0 +1,117 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package traffic_test
+
+import (
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
+)
+
+func TestRates_FromWholeDays(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		days           []int // the latest first
+		keep           int64
+		expected, high int64
+	}{
+		"steady":                       {[]int{70, 70, 70, 70, 70, 70, 70}, 6, 70, 70},
+		"a weekend, a short retention": {[]int{28, 28, 70, 70, 70, 70, 70}, 6, 70, 70},
+		"a weekend, a week":            {[]int{28, 28, 70, 70, 70, 70, 70}, 7, 58, 70},
+		"a weekend without records":    {[]int{70, 0, 0, 70, 70, 70, 70}, 6, 70, 70},
+		"a bulk load":                  {[]int{10, 700, 10, 10, 10, 10, 10}, 30, 10, 700},
+		"a bulk load and nothing else": {[]int{0, 700, 0, 0, 0, 0, 1}, 30, 0, 700},
+		"a launch":                     {[]int{90, 80, 5, 0, 0, 0, 1}, 30, 80, 90},
+		"a rise, just enough":          {[]int{39, 38, 20, 20, 20, 20, 20}, 30, 38, 39},
+		"a rise, too small":            {[]int{36, 36, 20, 20, 20, 20, 20}, 30, 20, 36},
+		"a rise of one day":            {[]int{90, 20, 20, 20, 20, 20, 20}, 30, 20, 90},
+		"two days":                     {[]int{60, 50}, 6, 50, 60},
+		"one day":                      {[]int{60}, 6, 60, 60},
+	} {
+		log := (&cluster{partitions: []ages{daily(test.days...)}, settings: keeping(24 * test.keep)}).log()
+		want := traffic.Estimate{Rate: traffic.Rate{Expected: test.expected, High: test.high}, Basis: traffic.Days}
+		if got := log.Rates(log.Bounds.RetentionMs)[0]; got.Basis != want.Basis || got.Rate != want.Rate {
+			t.Errorf("%s: %+v", name, got)
+		}
+	}
+}
+
+// The first partition gets 240 records a day, unless the case says otherwise.
+func TestRates_DamageCostsOneRung(t *testing.T) {
+	t.Parallel()
+	const year = -365 * 24
+	five, nine := daily(240, 240, 240, 240, 240), daily(240, 240, 240, 240, 240, 240, 240, 240, 240)
+	sixHours := five[len(five)-60:]
+	weekend := daily(24, 24, 240, 240, 240, 240, 240)
+
+	failing := func(position traffic.Position, ageMs int64) func(traffic.Question, measurement.Partition) bool {
+		return func(q traffic.Question, id measurement.Partition) bool {
+			return id.ID == 0 && q.Position == position && q.AgeMs == ageMs
+		}
+	}
+	one := func(records ages) []ages { return []ages{records} }
+
+	expect := func(name string, basis traffic.Basis, expected int64, c cluster) {
+		t.Helper()
+		c.settings = c.settings.Over(keeping(6 * 24))
+		log := c.log()
+
+		got := log.Rates(log.Bounds.RetentionMs)[0]
+		if got.Basis != basis || got.Expected < expected*99/100 || got.Expected > expected*101/100 {
+			t.Errorf("%s: %+v, want %d on rung %d", name, got, expected, basis)
+		}
+	}
+
+	expect("no damage", traffic.Days, 240, cluster{partitions: one(five)})
+	expect("a record is dated back", traffic.Days, 240, cluster{partitions: one(five.with(-year, 96))})
+	expect("a record is dated ahead", traffic.Average, 240, cluster{partitions: one(five.with(year, 96))})
+	expect("before the week", traffic.Average, 240, cluster{partitions: one(nine.with(year, 200))})
+	expect("in a tiered topic", traffic.Average, 240, cluster{partitions: one(nine.with(year, 200)), settings: tiered})
+	expect("its time has come", traffic.Days, 240, cluster{partitions: one(five.with(2, 96))})
+	expect("it is the first record", traffic.Unknown, 0, cluster{partitions: one(five.with(year, 120))})
+	expect("of one partition", traffic.Siblings, 133, cluster{partitions: []ages{five.with(year, 120), nine}})
+
+	aDay, theEnd := failing(traffic.Since, 3*day), failing(traffic.LogEnd, 0)
+	expect("a day is missing", traffic.Average, 178, cluster{partitions: one(weekend), fails: aDay})
+	expect("in one partition", traffic.Days, 240, cluster{partitions: []ages{weekend, weekend}, fails: aDay})
+	expect("the week is missing", traffic.Average, 240,
+		cluster{partitions: one(nine), fails: failing(traffic.Since, 7*day)})
+	expect("the oldest is missing", traffic.Days, 240,
+		cluster{partitions: one(nine), fails: failing(traffic.Oldest, 0)})
+	expect("the start is missing", traffic.Days, 240,
+		cluster{partitions: one(five), deleted: 9999, fails: failing(traffic.LogStart, 0)})
+	expect("no leader", traffic.Unknown, 0, cluster{partitions: one(five), fails: theEnd})
+	expect("for one partition", traffic.Siblings, 240, cluster{partitions: []ages{five, five}, fails: theEnd})
+	expect("for the large one", traffic.Unknown, 0, cluster{partitions: []ages{five, sixHours}, fails: theEnd})
+	expect("for the busy one", traffic.Unknown, 0, cluster{partitions: []ages{sixHours, nine[:99]}, fails: theEnd})
+
+	short := one(sixHours)
+	expect("a short retention", traffic.Average, 240, cluster{partitions: short, deleted: 9, settings: keeping(6)})
+	expect("it was just raised", traffic.Refilling, 240, cluster{partitions: short, deleted: 9})
+	expect("and the last hour is missing", traffic.Refilling, 240,
+		cluster{partitions: short, deleted: 9, fails: failing(traffic.Since, hour)})
+	expect("a load has ended", traffic.Young, 0, cluster{partitions: one(sixHours[:40]), deleted: 9})
+	expect("a new topic", traffic.Young, 0, cluster{partitions: short})
+	expect("a purged topic", traffic.Purged, 0, cluster{partitions: short, deleted: 9, settings: keeping(-1)})
+	expect("a compacted topic", traffic.Unknown, 0,
+		cluster{partitions: one(five), settings: topicconfig.Settings{"cleanup.policy": "compact"}})
+}
+
+// Today is Monday morning. Only the second partition's days are counted.
+func TestRates_OfATieredTopicFollowItsLargestPartition(t *testing.T) {
+	t.Parallel()
+	c := &cluster{
+		partitions: []ages{daily(7, 7, 70, 70, 70, 70, 70), daily(14, 14, 140, 140, 140, 140, 140)}, settings: tiered,
+	}
+
+	log := c.log()
+	if rates := log.Rates(log.Bounds.RetentionMs); rates[0].Expected != 70 || rates[1].Expected != 140 {
+		t.Errorf("%+v", rates)
+	}
+	if c.searches["t0"] != 2+6 {
+		t.Errorf("%d searches", c.searches["t0"])
+	}
+}

@@ -1,0 +1,72 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package traffic_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
+)
+
+func TestSurvey_CountsTheDaysOfFewPartitions(t *testing.T) {
+	t.Parallel()
+	records := daily(slices.Repeat([]int{24}, 9)...)
+	for name, test := range map[string]struct {
+		settings topicconfig.Settings
+		searches int
+	}{
+		// The oldest record, the week and the last hour of each partition, and six days of some.
+		"local":  {nil, 3*4000 + 6*3000},
+		"tiered": {tiered, 4000 + 6*100},
+	} {
+		c := &cluster{partitions: slices.Repeat([]ages{records}, 10), settings: test.settings}
+		c.survey(400)
+
+		var searches int
+		for _, count := range c.searches {
+			searches += count
+		}
+		if searches != test.searches {
+			t.Errorf("%s: %d searches, want %d", name, searches, test.searches)
+		}
+	}
+}
+
+func TestSurvey_AsksNothingThatItKnows(t *testing.T) {
+	t.Parallel()
+	for name, test := range map[string]struct {
+		cluster  cluster
+		searches int
+	}{
+		"empty":           {cluster{partitions: []ages{nil}}, 0},
+		"just created":    {cluster{partitions: []ages{{0.5, 0.1}}}, 1},
+		"idle":            {cluster{partitions: []ages{{900, 800}}}, 2},
+		"idle and tiered": {cluster{partitions: []ages{{900, 800}}, settings: tiered}, 0},
+	} {
+		if test.cluster.survey(1); test.cluster.searches["t0"] != test.searches {
+			t.Errorf("%s: %d searches, want %d", name, test.cluster.searches["t0"], test.searches)
+		}
+	}
+}
+
+// A topic that looked empty could be deleted without a warning.
+func TestOffsetsSince_AreMissingIfAnyAnswerIs(t *testing.T) {
+	t.Parallel()
+	for _, position := range []traffic.Position{traffic.LogStart, traffic.LocalStart, traffic.LogEnd, traffic.Since} {
+		c := &cluster{partitions: []ages{daily(5, 5), daily(5, 5)}, settings: tiered, searches: map[string]int{}}
+		if got := traffic.OffsetsSince(c, c.subject("t"), day); len(got) != 2 || got[1].Recent != 5 {
+			t.Fatalf("%+v", got)
+		}
+
+		c.fails = func(q traffic.Question, id measurement.Partition) bool {
+			return q.Position == position && id.ID == 1
+		}
+		if got := traffic.OffsetsSince(c, c.subject("t"), day); got != nil {
+			t.Errorf("position %d failed, but the offsets are %+v", position, got)
+		}
+	}
+}
