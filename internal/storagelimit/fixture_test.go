@@ -147,13 +147,8 @@ func (f *fixture) addPartition(name string, dirs []int, bytes int64, offsets mea
 
 	var brokers []int64
 	for _, i := range dirs {
-		dir := &f.Disks.Dirs[i]
-		dir.Replicas[measurement.Partition{Topic: name, ID: id}] = bytes
-		dir.UsedBytes += bytes
-
-		broker := f.Disks.Brokers[dir.Broker]
-		broker.UsedBytes += bytes
-		f.Disks.Brokers[dir.Broker], brokers = broker, append(brokers, dir.Broker)
+		f.store(i, measurement.Partition{Topic: name, ID: id}, bytes)
+		brokers = append(brokers, f.Disks.Dirs[i].Broker)
 	}
 
 	if stored.Partitions == nil {
@@ -164,6 +159,17 @@ func (f *fixture) addPartition(name string, dirs []int, bytes int64, offsets mea
 	stored.Bytes += bytes * int64(len(dirs))
 	state.Assignments = append(state.Assignments, inSync(int(id), brokers))
 	f.Topics[name], f.Disks.Topics[name], f.Offsets[name] = state, stored, append(f.Offsets[name], offsets)
+}
+
+// store puts a replica on a disk.
+func (f *fixture) store(disk int, partition measurement.Partition, bytes int64) {
+	dir := &f.Disks.Dirs[disk]
+	dir.Replicas[partition] = bytes
+	dir.UsedBytes += bytes
+
+	broker := f.Disks.Brokers[dir.Broker]
+	broker.UsedBytes += bytes
+	f.Disks.Brokers[dir.Broker] = broker
 }
 
 func inSync(id int, brokers []int64) placement.Assignment {

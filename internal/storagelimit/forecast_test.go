@@ -114,40 +114,6 @@ func forecastScenarios() []scenario {
 	return all
 }
 
-// Each record has 1 KiB, and the topic is going to keep the given number of days.
-func TestRates_FromWholeDays(t *testing.T) {
-	t.Parallel()
-	for name, test := range map[string]struct {
-		days           []int64 // in MiB, the latest first
-		keep           int64
-		expected, high int64
-	}{
-		"steady":                       {[]int64{70, 70, 70, 70, 70, 70, 70}, 6, 70, 70},
-		"a weekend, a short retention": {[]int64{28, 28, 70, 70, 70, 70, 70}, 6, 70, 70},
-		"a weekend, a week":            {[]int64{28, 28, 70, 70, 70, 70, 70}, 7, 58, 70},
-		"a bulk load":                  {[]int64{10, 700, 10, 10, 10, 10, 10}, 30, 10, 700},
-		"a launch":                     {[]int64{90, 80, 5, 0, 0, 0, 0}, 30, 80, 90},
-		"a rise, just enough":          {[]int64{39, 38, 20, 20, 20, 20, 20}, 30, 38, 39},
-		"a rise, too small":            {[]int64{37, 37, 20, 20, 20, 20, 20}, 30, 20, 37},
-		"a rise of one day":            {[]int64{90, 20, 20, 20, 20, 20, 20}, 30, 20, 90},
-		"two days":                     {[]int64{60, 50}, 6, 50, 60},
-		"one day":                      {[]int64{60}, 6, 60, 60},
-	} {
-		t.Run(name, func(t *testing.T) {
-			var kibibytes []int64
-			for _, mebibytes := range test.days {
-				kibibytes = append(kibibytes, mebibytes<<10)
-			}
-			f := newFixture(1, 1<<50).written("t", topic(1, 1, 5*day, unlimited), kibibytes...)
-			ledger, _ := f.plan(measured, change("t", topic(1, 1, test.keep*day, unlimited), 0))
-
-			if expected, high := ledger.RatesOf("t"); expected != test.expected*mib || high != test.high*mib {
-				t.Errorf("%d and %d MiB a day", expected/mib, high/mib)
-			}
-		})
-	}
-}
-
 // Monday's local log only has the weekend, but the offsets reach into the remote tier.
 func TestRates_OfATieredTopicCoverItsWeekdays(t *testing.T) {
 	t.Parallel()

@@ -94,7 +94,7 @@ func TestProblems_StayEmptyOnASteadyFleet(t *testing.T) {
 	s.play(lookAheadHours, nil)
 
 	var sum int64
-	for future := s.clone(); future.now < s.now+weeks*weekHours; {
+	for future := s.forecast(); future.now < s.now+weeks*weekHours; {
 		sum += future.play(1, nil).all[0]
 	}
 	size := sum / (weeks * weekHours) * 100 / 78

@@ -6,13 +6,13 @@ package storagelimit_test
 import (
 	"fmt"
 	"math"
+	"slices"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 )
 
-// This file and simulation_world_test.go are the judge of the simulations. They play logs hour by hour as a broker
-// would, and predict nothing.
+// This file, simulation_world_test.go and simulation_leaders_test.go are the judge of the simulations. They play logs
+// hour by hour as a broker would, and predict nothing.
 
 const recordBytes = 1024
 
@@ -67,38 +67,49 @@ func (s settings) state() plan.State {
 	return topic(s.partitions, s.replicas, ms, bytes, more...)
 }
 
-// segment has the hours of its first and last record, and the offset after the last.
+// segment has the timestamps of its first and its newest record, in hours, and the offset after the last.
 type segment struct{ opened, newest, records, end int64 }
 
+// batch is the records before an offset that were written in one hour with one timestamp.
+type batch struct{ written, dated, end int64 }
+
 type partitionLog struct {
-	disks    []int
+	disks    []int // the leader's first
 	segments []segment
 	// start is the first readable offset on the brokers, and records is how many the segments hold.
 	start, end, records int64
-	// endAt has the end offset at the beginning of each hour of the last week.
-	endAt [7*24 + 1]int64
+	// batches include deleted ones.
+	batches []batch
+	// The last follower has the offsets from lumpStart to lumpEnd in one segment, which it can only delete whole.
+	lumpStart, lumpEnd int64
 	// unwritten is the fraction of a record that the producer carries over.
 	unwritten float64
 }
 
+// bytes is the leader's size.
 func (p *partitionLog) bytes() int64 { return p.records * recordBytes }
 
-func (p *partitionLog) endBefore(hour int64) int64 { return p.endAt[hour%int64(len(p.endAt))] }
+// bytesOn is the size of the replica with an index in disks.
+func (p *partitionLog) bytesOn(replica int) int64 {
+	if p.start < p.lumpEnd && replica > 0 && replica == len(p.disks)-1 {
+		return (p.end - p.lumpStart) * recordBytes
+	}
+	return p.bytes()
+}
 
-// write appends the records of one hour, and rolls segments when they are full or old.
-func (p *partitionLog) write(now, records int64, s *settings) {
-	p.endAt[now%int64(len(p.endAt))] = p.end
+// write appends records with one timestamp, and rolls segments when they are full or would span too much time.
+func (p *partitionLog) write(dated, records int64, s *settings) {
 	for records > 0 {
 		last := len(p.segments) - 1
 		if last < 0 || p.segments[last].records >= s.segmentBytes/recordBytes ||
-			now-p.segments[last].opened >= s.segmentHours {
-			p.segments, last = append(p.segments, segment{opened: now}), last+1
+			dated-p.segments[last].opened >= s.segmentHours {
+			p.segments, last = append(p.segments, segment{opened: dated, newest: dated}), last+1
 		}
 
 		active := &p.segments[last]
-		batch := min(records, s.segmentBytes/recordBytes-active.records)
-		p.end, p.records, records = p.end+batch, p.records+batch, records-batch
-		active.newest, active.records, active.end = now, active.records+batch, p.end
+		added := min(records, s.segmentBytes/recordBytes-active.records)
+		p.end, p.records, records = p.end+added, p.records+added, records-added
+		active.newest, active.records, active.end = max(active.newest, dated), active.records+added, p.end
 	}
 }
 
@@ -134,28 +145,6 @@ func (p *partitionLog) compact(keys int64) {
 	p.segments, p.records = append(p.segments[:0], merged, active), merged.records+active.records
 }
 
-// offsets returns what searches by time find. On a tiered partition they reach into the remote tier.
-func (p *partitionLog) offsets(now int64, isTiered bool) measurement.Offsets {
-	o := measurement.Offsets{Start: p.start, LocalStart: p.start, RemoteEnd: p.start, End: p.end}
-	if isTiered {
-		o.Start = 0
-	} else if len(p.segments) > 0 {
-		o.OldestAgeMs = (now - p.segments[0].opened) * hour
-	}
-	since := func(hours int64) int64 { return max(o.Start, p.endBefore(now-hours)) }
-
-	o.Recent = since(7 * 24)
-	for day, dayEnd := int64(1), p.end; day <= 7; day++ {
-		o.Days, dayEnd = append(o.Days, dayEnd-since(day*24)), since(day*24)
-	}
-	for hours := int64(1); hours <= 7*24 && o.RecentAgeMs == 0 && o.Recent < o.End; hours++ {
-		if p.endBefore(now-hours) <= o.Recent {
-			o.RecentAgeMs = hours * hour
-		}
-	}
-	return o
-}
-
 type simulatedTopic struct {
 	settings
 	name      string
@@ -166,6 +155,20 @@ type simulatedTopic struct {
 	eventHour int64
 	isForeign bool // another workspace manages it
 	logs      []partitionLog
+
+	eras   []era // the oldest first
+	damage damage
+}
+
+// era is a topic's settings from an hour on.
+type era struct {
+	from int64
+	settings
+}
+
+// configure changes the settings.
+func (t *simulatedTopic) configure(now int64, s settings) {
+	t.settings, t.eras = s, append(slices.Clip(t.eras), era{now, s})
 }
 
 func (t *simulatedTopic) cycleHours() int64 {
@@ -198,7 +201,8 @@ func (t *simulatedTopic) recordsIn(now int64) float64 {
 	return t.perHour
 }
 
-func (t *simulatedTopic) write(now int64) {
+// write appends the records of one hour. Only searches need the batches, so a forecast does not keep them.
+func (t *simulatedTopic) write(now int64, keepsBatches bool) {
 	records := t.recordsIn(now)
 	for id := range t.logs {
 		share := records / float64(len(t.logs))
@@ -212,7 +216,17 @@ func (t *simulatedTopic) write(now int64) {
 		log := &t.logs[id]
 		whole, rest := math.Modf(share + log.unwritten)
 		log.unwritten = rest
-		log.write(now, int64(whole), &t.settings)
+
+		add := func(dated, records int64) {
+			log.write(dated, records, &t.settings)
+			if keepsBatches && records > 0 {
+				log.batches = append(log.batches, batch{now, dated, log.end})
+			}
+		}
+		if t.damage.misdatesOneRecord(now, id) {
+			add(now+t.damage.skewHours, 1)
+		}
+		add(now+t.damage.clockError(now), int64(whole))
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
@@ -27,27 +28,34 @@ const (
 )
 
 // Sequences of random plans on random clusters. Every plan is also carried out on a copy of the cluster, whatever its
-// verdict, to see what really happens. KAFKASTORAGE_CASES sets the number of sequences.
+// verdict, to see what really happens. It is then judged again on a copy whose evidence is damaged. KAFKASTORAGE_CASES
+// sets the number of sequences.
 func TestSimulation_VerdictsMatchWhatHappens(t *testing.T) {
 	t.Parallel()
 	sequences := casesOr(t, 150)
 
-	counts := map[outcome]verdictCounts{}
+	clean, damaged := newTally(), newTally()
 	for seed := range uint64(sequences) {
 		s := newSequence(seed)
 		for i := range plansPerSequence {
-			what, verdict := s.step(t, fmt.Sprintf("sequence %d, plan %d", seed, i))
-			sum := counts[what]
-			sum[verdict]++
-			counts[what] = sum
+			without, with := s.step(t, fmt.Sprintf("sequence %d, plan %d", seed, i))
+			clean.add(without)
+			damaged.add(with)
 		}
 	}
 
-	for _, what := range slices.Sorted(maps.Keys(counts)) {
-		t.Logf("%-45s %5d rejected %5d warned %5d silent", what, counts[what][storagelimit.Rejected],
-			counts[what][storagelimit.FitsWithWarning], counts[what][storagelimit.Fits])
-	}
+	t.Logf("clean evidence:\n%s", clean)
+	t.Logf("damaged evidence:\n%s", damaged)
+	checkVerdicts(t, clean.verdicts, sequences)
 
+	rejectedWithRoom := func(all tally) float64 { return all.verdicts[hadRoom].percent(storagelimit.Rejected) }
+	if rejectedWithRoom(damaged) > rejectedWithRoom(clean)+1 {
+		t.Error("damage rejects over 1 % more of the plans with clear room")
+	}
+}
+
+func checkVerdicts(t *testing.T, counts map[outcome]verdictCounts, sequences int) {
+	t.Helper()
 	roomy, overfills := counts[hadRoom], counts[filled].all()+counts[filledByBlindSpot].all()
 	if roomy.percent(storagelimit.Rejected) > 1 || roomy.percent(storagelimit.FitsWithWarning) > 5 {
 		t.Error("of the plans with clear room, more than 1 % are rejected or more than 5 % warned")
@@ -64,6 +72,51 @@ func TestSimulation_VerdictsMatchWhatHappens(t *testing.T) {
 	if counts[filled].all() < sequences/20 || counts[tooManyReplicas].all() == 0 || roomy.all() < sequences {
 		t.Error("too few plans exceed a limit, or too few have room")
 	}
+}
+
+// trial is the verdict on a plan, and what happens if it is applied.
+type trial struct {
+	verdict storagelimit.Verdict
+	outcome outcome
+	// culprit is only set for a silent overfill.
+	culprit blindSpot
+	// damagedSpots are the blind spots that damaged topics are in.
+	damagedSpots []blindSpot
+}
+
+func (t trial) overfills() bool { return t.outcome == filled || t.outcome == filledByBlindSpot }
+
+func (t trial) isSilentOverfill() bool { return t.overfills() && t.verdict == storagelimit.Fits }
+
+// tally counts trials.
+type tally struct {
+	verdicts map[outcome]verdictCounts
+	culprits map[blindSpot]int
+}
+
+func newTally() tally { return tally{map[outcome]verdictCounts{}, map[blindSpot]int{}} }
+
+func (all tally) add(t trial) {
+	sum := all.verdicts[t.outcome]
+	sum[t.verdict]++
+	all.verdicts[t.outcome] = sum
+
+	if t.culprit != "" {
+		all.culprits[t.culprit]++
+	}
+}
+
+func (all tally) String() string {
+	var text strings.Builder
+	for _, what := range slices.Sorted(maps.Keys(all.verdicts)) {
+		counts := all.verdicts[what]
+		fmt.Fprintf(&text, "%-50s %5d rejected %5d warned %5d silent\n", what, counts[storagelimit.Rejected],
+			counts[storagelimit.FitsWithWarning], counts[storagelimit.Fits])
+	}
+	for _, spot := range slices.Sorted(maps.Keys(all.culprits)) {
+		fmt.Fprintf(&text, "  %-76s %5d silent\n", spot, all.culprits[spot])
+	}
+	return text.String()
 }
 
 func casesOr(t *testing.T, fallback int) int {
@@ -111,6 +164,9 @@ const (
 type sequence struct {
 	*world
 	random *rand.Rand
+	// source is that of random. Damage has numbers of its own, so that it does not change the sequence.
+	source *rand.PCG
+	damage *rand.Rand
 	quota  storagelimit.Settings
 }
 
@@ -118,7 +174,12 @@ func pick[T any](random *rand.Rand, values ...T) T { return values[random.IntN(l
 
 // newSequence builds a cluster with unequal disks, of which the fullest is 25 to 70 % full, and 40 days of history.
 func newSequence(seed uint64) *sequence {
-	s := &sequence{world: &world{now: 7 * 24}, random: rand.New(rand.NewPCG(45, seed)), quota: measured}
+	source := rand.NewPCG(45, seed)
+	s := &sequence{
+		world: &world{now: weekHours}, quota: measured,
+		random: rand.New(source), source: source, damage: rand.New(rand.NewPCG(58, seed)),
+	}
+
 	racks := pick(s.random, 1, 1, 2, 3)
 	for id := range pick[int64](s.random, 3, 3, 4, 5, 6, 6) {
 		s.brokers = append(s.brokers, placement.Broker{ID: id, Rack: fmt.Sprint(id % int64(racks))})
@@ -135,7 +196,9 @@ func newSequence(seed uint64) *sequence {
 		s.play(1+s.random.Int64N(36), nil)
 	}
 
-	smallest := slices.Max(s.clone().play(lookAheadHours, nil).all) * 100 / (25 + s.random.Int64N(46))
+	future := s.clone()
+	future.isForecast = true
+	smallest := slices.Max(future.play(lookAheadHours, nil).all) * 100 / (25 + s.random.Int64N(46))
 	var sum int64
 	for i := range s.sizes {
 		s.sizes[i] = smallest * pick[int64](s.random, 100, 100, 120, 150) / 100
@@ -179,6 +242,7 @@ func (s *sequence) randomTopic(scale float64) *simulatedTopic {
 }
 
 func (s *sequence) create(t *simulatedTopic) {
+	t.configure(s.now, t.settings)
 	s.topics = append(s.topics, t)
 	s.addPartitions(t, t.replicas, s.random)
 }
@@ -241,6 +305,10 @@ func (s *sequence) decide(planned []*simulatedTopic) (storagelimit.Verdict, *sto
 	}
 
 	ledger, problems := f.plan(s.quota, calls...)
+	grows := func(call storagelimit.Proposal) bool { return ledger.GrowthOf(call.Topic).Disks }
+	if slices.ContainsFunc(calls, grows) {
+		problems = append(problems, storagelimit.CheckUnmeasured(ledger)...)
+	}
 	return verdictOf(problems), ledger, problems
 }
 
@@ -254,7 +322,7 @@ func (s *sequence) apply(planned []*simulatedTopic, ledger *storagelimit.Ledger)
 		}
 
 		t, replicas := w.topics[i], w.topics[i].replicas
-		t.settings = p.settings
+		t.configure(w.now, p.settings)
 		w.addPartitions(t, replicas, s.random)
 
 		var assignments []placement.Assignment
@@ -274,43 +342,14 @@ func (s *sequence) apply(planned []*simulatedTopic, ledger *storagelimit.Ledger)
 	return w
 }
 
-// blindSpots returns the topics whose traffic the provider cannot know, as the guide lists them.
-func (s *sequence) blindSpots(after *world, planned []*simulatedTopic) map[string]bool {
-	blind := map[string]bool{}
-	for _, t := range after.topics {
-		isPlanned := isIn(planned, t.name)
-		isDeclared := t.declared > 0 && (isPlanned || !t.isForeign)
-
-		var history int64 // of the partition that has the longest
-		for id := range t.logs {
-			history = max(history, t.logs[id].offsets(after.now, t.cleanup == byTiering).RecentAgeMs/hour)
-		}
-		sinceEvent := after.now - t.eventHour
-		hasJustRisen := (t.workload == launch || t.workload == rise) && sinceEvent >= 0 && sinceEvent < 48
-
-		switch {
-		case t.cleanup == byCompaction, hasJustRisen:
-			blind[t.name] = true
-		case t.cleanup == byPurging:
-		case history == 0: // a declared rate does not say which partition gets the traffic, or when
-			blind[t.name] = !isDeclared || t.isSkewed || t.workload == nightlyBatch
-		case !isDeclared && history < t.cycleHours(), t.retentionHours < t.cycleHours(): // peaks outlast the records
-			blind[t.name] = true
-		case !isDeclared && !isPlanned && history < 24: // another topic's first day
-			blind[t.name] = t.logs[0].start == 0
-		}
-	}
-	return blind
-}
-
 func isIn(topics []*simulatedTopic, name string) bool {
 	return slices.ContainsFunc(topics, func(t *simulatedTopic) bool { return t.name == name })
 }
 
 var topicName = regexp.MustCompile(`\bt\d+\b`)
 
-// step judges one plan, applies it unless it is rejected, and lets up to three days pass.
-func (s *sequence) step(t *testing.T, name string) (outcome, storagelimit.Verdict) {
+// step judges one plan without and with damage, applies it unless it is rejected, and lets up to three days pass.
+func (s *sequence) step(t *testing.T, name string) (without, with trial) {
 	t.Helper()
 	planned := s.randomPlan()
 	verdict, ledger, problems := s.decide(planned)
@@ -329,29 +368,65 @@ func (s *sequence) step(t *testing.T, name string) (outcome, storagelimit.Verdic
 		}
 	}
 
+	placement := *s.source
 	after := s.apply(planned, ledger)
-	what := s.judge(after, s.blindSpots(after, planned))
+	without, with = s.try(after, planned, verdict), s.tryDamaged(planned, pick(s.damage, damageKinds...), placement)
+	if without.overfills() && verdict == storagelimit.Rejected {
+		s.checkDamageHidesNothing(t, name, planned, placement)
+	}
 
 	if verdict != storagelimit.Rejected {
 		s.world = after
 	}
 	s.play(1+s.random.Int64N(72), nil)
-	return what, verdict
+	return without, with
 }
 
-// judge compares the cluster's future with and without a plan. No event lies in that future, because a plan
-// assumes that the traffic continues.
-func (s *sequence) judge(after *world, blind map[string]bool) outcome {
-	future := func(w *world) peaks {
-		w = w.clone()
-		for _, t := range w.topics {
-			if t.eventHour >= w.now {
-				t.eventHour = math.MaxInt64
-			}
+// checkDamageHidesNothing tries every kind of damage on an overfill that is rejected. It may only become silent if the
+// damage has hit a topic that is in a blind spot.
+func (s *sequence) checkDamageHidesNothing(t *testing.T, name string, planned []*simulatedTopic, placement rand.PCG) {
+	t.Helper()
+	for _, kind := range damageKinds {
+		with := s.tryDamaged(planned, kind, placement)
+		if !with.isSilentOverfill() {
+			continue
 		}
-		return w.play(lookAheadHours, blind)
+
+		t.Logf("%s is silent if %s: %q", name, kind, with.damagedSpots)
+		if with.outcome == filled || len(with.damagedSpots) == 0 {
+			t.Errorf("%s: no blind spot explains that", name)
+		}
 	}
-	with, without := future(after), future(s.world)
+}
+
+// tryDamaged judges a plan on a damaged copy of the cluster. placement has the random numbers with which Kafka places
+// new partitions in the original.
+func (s *sequence) tryDamaged(planned []*simulatedTopic, kind damageKind, placement rand.PCG) trial {
+	twin := &sequence{world: s.damaged(s.damage, kind, planned), random: s.damage, quota: s.quota}
+	verdict, ledger, _ := twin.decide(planned)
+
+	twin.random = rand.New(&placement)
+	return twin.try(twin.apply(planned, ledger), planned, verdict)
+}
+
+func (s *sequence) try(after *world, planned []*simulatedTopic, verdict storagelimit.Verdict) trial {
+	blind := after.blindSpots(planned)
+	result := trial{verdict: verdict, outcome: s.judge(after, blind)}
+	if result.outcome == filledByBlindSpot && result.isSilentOverfill() {
+		result.culprit = after.culprit(blind)
+	}
+
+	for _, t := range after.topics {
+		if spot := blind[t.name]; spot != "" && t.damage.kind != "" && spot != newKeys {
+			result.damagedSpots = append(result.damagedSpots, spot)
+		}
+	}
+	return result
+}
+
+// judge compares the cluster's future with and without a plan.
+func (s *sequence) judge(after *world, blind blindSpots) outcome {
+	with, without := after.forecast().play(lookAheadHours, blind), s.forecast().play(lookAheadHours, blind)
 
 	what := hadRoom
 	if s.quota.HasCapacity() {

@@ -202,7 +202,7 @@ func newTrafficTrial(r *rand.Rand, sources []trafficSource, kind int) (trafficTr
 	trial := trafficTrial{after: w.clone(), peakPercent: 50 + 75*r.Float64()}
 	planned := trial.after.topics[changed]
 	planned.retentionHours = min(28*24, planned.retentionHours*pick[int64](r, 2, 3, 4))
-	w.sizes[0] = int64(float64(trial.after.clone().play(futureHours, nil).all[0]) * 100 / trial.peakPercent)
+	w.sizes[0] = int64(float64(trial.after.forecast().play(futureHours, nil).all[0]) * 100 / trial.peakPercent)
 
 	f := w.report()
 	_, problems := f.plan(measured, change(planned.name, planned.state(), 0))

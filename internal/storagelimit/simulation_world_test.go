@@ -6,6 +6,7 @@ package storagelimit_test
 import (
 	"cmp"
 	"maps"
+	"math"
 	"math/rand/v2"
 	"slices"
 
@@ -18,6 +19,8 @@ type world struct {
 	brokers         []placement.Broker
 	sizes, nonKafka []int64
 	topics          []*simulatedTopic
+	// isForecast is set if nobody is going to search the logs.
+	isForecast bool
 }
 
 func (w *world) disksPerBroker() int { return len(w.sizes) / len(w.brokers) }
@@ -31,18 +34,30 @@ func (w *world) clone() *world {
 		t := new(*t)
 		t.logs = slices.Clone(t.logs)
 		for id := range t.logs {
-			t.logs[id].segments = slices.Clone(t.logs[id].segments)
+			t.logs[id].segments, t.logs[id].batches = slices.Clone(t.logs[id].segments), slices.Clip(t.logs[id].batches)
 		}
 		copied.topics = append(copied.topics, t)
 	}
 	return &copied
 }
 
+// forecast returns a copy in which the traffic continues: no event lies in its future.
+func (w *world) forecast() *world {
+	w = w.clone()
+	w.isForecast = true
+	for _, t := range w.topics {
+		if t.eventHour >= w.now {
+			t.eventHour = math.MaxInt64
+		}
+	}
+	return w
+}
+
 // peaks are the highest usage of each disk: with all topics, and without the excused ones.
 type peaks struct{ all, unexcused []int64 }
 
 // play advances the time. The disks are fullest just before the hourly retention check.
-func (w *world) play(hours int64, excused map[string]bool) peaks {
+func (w *world) play(hours int64, excused blindSpots) peaks {
 	highest := peaks{make([]int64, len(w.sizes)), make([]int64, len(w.sizes))}
 	all, unexcused := make([]int64, len(w.sizes)), make([]int64, len(w.sizes))
 	for end := w.now + hours; w.now < end; w.now++ {
@@ -50,14 +65,15 @@ func (w *world) play(hours int64, excused map[string]bool) peaks {
 		copy(unexcused, w.nonKafka)
 
 		for _, t := range w.topics {
-			t.write(w.now)
-			counts := !excused[t.name]
+			t.write(w.now, !w.isForecast)
+			counts := excused[t.name] == ""
 			for id := range t.logs {
 				log := &t.logs[id]
-				for _, disk := range log.disks {
-					all[disk] += log.bytes()
+				for replica, disk := range log.disks {
+					bytes := log.bytesOn(replica)
+					all[disk] += bytes
 					if counts {
-						unexcused[disk] += log.bytes()
+						unexcused[disk] += bytes
 					}
 				}
 				t.clean(log, w.now)
@@ -137,22 +153,4 @@ func (w *world) shuffledRacks(random *rand.Rand) [][]int64 {
 	racks := slices.SortedFunc(maps.Values(byName), func(a, b []int64) int { return cmp.Compare(a[0], b[0]) })
 	random.Shuffle(len(racks), func(i, j int) { racks[i], racks[j] = racks[j], racks[i] })
 	return racks
-}
-
-// report returns what the brokers would tell the provider.
-func (w *world) report() *fixture {
-	f := newFixture(int64(len(w.brokers)), make([]int64, w.disksPerBroker())...)
-	f.Brokers, f.Tiering.CheckIntervalMs = w.brokers, hour
-	for i, size := range w.sizes {
-		f.resize(i, size, w.nonKafka[i])
-	}
-
-	for _, t := range w.topics {
-		f.Topics[t.name] = t.state()
-		for id := range t.logs {
-			log := &t.logs[id]
-			f.addPartition(t.name, log.disks, log.bytes(), log.offsets(w.now, t.cleanup == byTiering))
-		}
-	}
-	return f
 }

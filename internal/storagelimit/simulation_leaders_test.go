@@ -1,0 +1,121 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit_test
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
+)
+
+// report returns what the provider makes of the brokers' answers.
+func (w *world) report() *fixture {
+	f := newFixture(int64(len(w.brokers)), make([]int64, w.disksPerBroker())...)
+	f.Brokers, f.Tiering.CheckIntervalMs = w.brokers, hour
+	for i, size := range w.sizes {
+		f.resize(i, size, w.nonKafka[i])
+	}
+
+	leaders := simulatedLeaders{now: w.now, topics: map[string]*simulatedTopic{}}
+	for _, t := range w.topics {
+		state := t.state()
+		for id := range t.logs {
+			log := &t.logs[id]
+			var brokers []int64
+			for replica, disk := range log.disks {
+				f.store(disk, measurement.Partition{Topic: t.name, ID: int32(id)}, log.bytesOn(replica))
+				brokers = append(brokers, w.brokerOf(disk))
+			}
+			state.Assignments = append(state.Assignments, inSync(id, brokers))
+		}
+		f.Topics[t.name], leaders.topics[t.name] = state, t
+	}
+
+	f.Disks.Topics = measurement.StoredByTopic(f.Disks.Dirs, func(name string) []placement.Assignment {
+		return f.Topics[name].Assignments
+	})
+
+	var subjects []traffic.Subject
+	for _, t := range w.topics {
+		subjects = append(subjects, traffic.Subject{
+			Name: t.name, Partitions: int64(len(t.logs)), Stored: f.Disks.Topics[t.name],
+			IsTiered: t.cleanup == byTiering, IsCompacted: t.cleanup == byCompaction,
+		})
+	}
+	f.Offsets = traffic.Survey(leaders, subjects)
+	return f
+}
+
+// simulatedLeaders answer from the records, as Kafka does.
+type simulatedLeaders struct {
+	now    int64
+	topics map[string]*simulatedTopic
+}
+
+func (l simulatedLeaders) Ask(
+	question traffic.Question, partitions []measurement.Partition,
+) map[measurement.Partition]traffic.Answer {
+	answers := map[measurement.Partition]traffic.Answer{}
+	for _, id := range partitions {
+		t := l.topics[id.Topic]
+		if t.damage.fails(question, id.ID) {
+			answers[id] = traffic.Answer{Err: errors.New("no answer")}
+		} else {
+			answers[id] = l.answer(question, t, &t.logs[id.ID])
+		}
+	}
+	return answers
+}
+
+func (l simulatedLeaders) answer(question traffic.Question, t *simulatedTopic, log *partitionLog) traffic.Answer {
+	at := func(offset int64) traffic.Answer { return traffic.Answer{IsFound: true, Offset: offset} }
+	start := t.logStart(log)
+
+	switch question.Position {
+	case traffic.LogStart:
+		return at(start)
+	case traffic.LocalStart, traffic.RemoteEnd:
+		return at(log.start)
+	case traffic.LogEnd:
+		return at(log.end)
+	case traffic.Newest:
+		local := log.batchesFrom(log.start)
+		if len(local) == 0 {
+			return traffic.Answer{}
+		}
+		newest := slices.MaxFunc(local, func(a, b batch) int { return cmp.Compare(a.dated, b.dated) })
+		return traffic.Answer{IsFound: true, Offset: newest.end - 1, AgeMs: (l.now - newest.dated) * hour}
+	case traffic.Oldest, traffic.Since:
+	}
+
+	// A search returns the first record, by offset, whose timestamp is not before the wanted one.
+	offset := start
+	for _, b := range log.batchesFrom(start) {
+		if ageMs := (l.now - b.dated) * hour; question.Position == traffic.Oldest || ageMs <= question.AgeMs {
+			return traffic.Answer{IsFound: true, Offset: offset, AgeMs: ageMs}
+		}
+		offset = b.end
+	}
+	return traffic.Answer{}
+}
+
+// logStart is the first readable offset. The remote tier keeps everything.
+func (t *simulatedTopic) logStart(log *partitionLog) int64 {
+	if t.cleanup == byTiering {
+		return 0
+	}
+	return log.start
+}
+
+// batchesFrom returns the batches that have records from an offset on.
+func (p *partitionLog) batchesFrom(offset int64) []batch {
+	first, _ := slices.BinarySearchFunc(p.batches, offset+1, func(b batch, end int64) int {
+		return cmp.Compare(b.end, end)
+	})
+	return p.batches[first:]
+}
