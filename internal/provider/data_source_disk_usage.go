@@ -76,8 +76,8 @@ func withUsage(attributes map[string]schema.Attribute) map[string]schema.Attribu
 		"remote_bytes": "Estimated current size in the remote tier, in bytes. Before Kafka 3.9, this " +
 			"excludes data that is also on the brokers.",
 		"throughput_bytes_per_second": "Write rate, averaged over the last seven days. 0 if retention has deleted " +
-			"all records. Compaction or a timestamp in the future can prevent measuring; then this attribute, " +
-			"`remote_bytes` and `settles_at_bytes` are null.",
+			"all records. This attribute, `remote_bytes` and `settles_at_bytes` are null if the topic is compacted, " +
+			"or if a partition has no leader or begins with a record that is dated ahead.",
 		"settles_at_bytes": "The average `disk_bytes` in the steady state, if the write rate stays the " +
 			"same. Null if retention is unlimited, or has stopped deleting.",
 	} {

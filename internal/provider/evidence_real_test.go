@@ -83,8 +83,8 @@ func (c realCluster) awaitDeletion(topic string, offset int64) {
 func hourly(hours int) []time.Duration { return kafkatest.Every(time.Hour, hours) }
 
 // weekOf is a new topic that keeps a week of some MiB a day on each of three brokers.
-func weekOf(name string, perDay float64) string {
-	return topic(name, 1, fmt.Sprintf(`replication_factor = 3
+func weekOf(perDay float64) string {
+	return topic("new", 1, fmt.Sprintf(`replication_factor = 3
   throughput_bytes_per_second = %.0f
   config = { "segment.bytes" = 1048576 }`, perDay*mebibyte/86400))
 }
@@ -105,7 +105,7 @@ func TestRealEvidence_WrongTimestampHidesNoGrowth(t *testing.T) {
 				name: "other", partitions: 3, retention: 14 * oneDay, perDay: 30,
 				ages: slices.Insert(hourly(test.hours), test.hours-test.writtenAgo, test.age),
 			})
-			w.ExpectError(weekOf("new", 21), titleLimit, "would fill broker")
+			w.ExpectError(weekOf(21), titleLimit, "would fill broker")
 		})
 	}
 }
@@ -116,7 +116,7 @@ func TestRealEvidence_FirstRecordInTheFutureIsReported(t *testing.T) {
 	c.write(history{
 		name: "other", partitions: 1, retention: 14 * oneDay, perDay: 6, ages: slices.Insert(hourly(5*24), 0, -oneYear),
 	})
-	w.ExpectPlan(weekOf("new", 4), "Warning: Write rates cannot be measured", `"other"`, "dated in the future")
+	w.ExpectPlan(weekOf(4), "Warning: Write rates cannot be measured", `"other"`, "dated in the future")
 }
 
 // "other" is going to keep 120 MiB, so there is no room for 112 more.
@@ -126,7 +126,7 @@ func TestRealEvidence_RaisedRetentionHidesNoGrowth(t *testing.T) {
 	c.awaitDeletion("other", 6)
 
 	c.keep("other", 3*oneDay)
-	w.ExpectError(weekOf("new", 16), titleLimit, "would fill broker")
+	w.ExpectError(weekOf(16), titleLimit, "would fill broker")
 }
 
 // Last week's load has expired, and this week's ended two hours ago.
@@ -142,7 +142,7 @@ func TestRealEvidence_LoadThatHasEndedIsNoRate(t *testing.T) {
 	})
 	c.awaitDeletion("other", 2)
 
-	w.ExpectPlan(weekOf("new", 1))
+	w.ExpectPlan(weekOf(1))
 }
 
 // The leader has a segment for each two hours, and the new replica copies six days into one segment. When the retention
@@ -181,7 +181,7 @@ func TestRealEvidence_SlowSearchesHideNoGrowth(t *testing.T) {
 	c.write(history{name: "other", partitions: 3, retention: 14 * oneDay, perDay: 6, ages: hourly(7 * 24)})
 
 	c.Relay.Disturb(t, kafkatest.Disturbance{Searches: true, How: kafkatest.Stall, By: time.Second})
-	w.ExpectError(weekOf("new", 4), titleLimit, "would fill broker")
+	w.ExpectError(weekOf(4), titleLimit, "would fill broker")
 }
 
 // The quotas are planned while the brokers search. The delay is to the timeout as 10 seconds are to the default.
@@ -189,7 +189,7 @@ func TestRealEvidence_SearchingBrokerIsNotSilent(t *testing.T) {
 	c, w := withDisksOf(t, 100, `request_timeout = "9s"`)
 	c.write(history{name: "other", partitions: 3, retention: 14 * oneDay, perDay: 6, ages: hourly(7 * 24)})
 
-	configuration := weekOf("new", 4)
+	configuration := weekOf(4)
 	for i := range 40 {
 		var after string
 		if i > 0 {

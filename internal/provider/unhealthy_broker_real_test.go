@@ -36,7 +36,7 @@ func TestRealUnhealthyBroker_CrashFailsNoPlan(t *testing.T) {
 	cluster, w, applied := threeProcesses(t)
 	cluster.Follower(t).Kill()
 
-	w.Write(applied + weekOf("new", 1))
+	w.Write(applied + weekOf(1))
 	for range tftest.CasesOr(10) {
 		got := w.Plan(tftest.Changes)
 		got.Contains(t, titleUnresponsive)
