@@ -186,5 +186,5 @@ func projectOnApsaraMQ(topic plan.State, bytesPerSecond, limitPercent int64) int
 	)
 
 	ledger.Add(storagelimit.Proposal{Topic: "t", States: []plan.State{topic}, DeclaredRate: bytesPerSecond})
-	return ledger.BrokerSizes()[0].ExpectedBytes
+	return ledger.Overview().Disks[0].WithPlan
 }

@@ -18,12 +18,16 @@ type Offsets struct {
 	// Days are the numbers of records in each of the last seven days, the latest first. They are nil unless all were
 	// counted.
 	Days []int64
-	// OldestAgeMs is the age of the first record, or 0 if it is unknown. In a tiered topic, it is expensive to read.
+	// OldestAgeMs is the age of the first record on the brokers, or 0 if it is unknown, as in most tiered topics.
 	OldestAgeMs int64
-	// HasPaused is set if no record is dated within the last hour, and HasFutureRecord if one is dated more than an
-	// hour ahead.
-	HasPaused, HasFutureRecord bool
+	// HasPaused is set if no record is dated within the last hour.
+	HasPaused bool
+	// Future is a record that is dated more than an hour ahead, or nil if none was found.
+	Future *FutureRecord
 
-	// Failure is why the records cannot be placed in time. No other field is set then, except HasFutureRecord.
+	// Failure is why the records cannot be placed in time. No other field is set then, except Future.
 	Failure error
 }
+
+// FutureRecord is a record whose timestamp lies ahead.
+type FutureRecord struct{ Offset, AheadMs int64 }

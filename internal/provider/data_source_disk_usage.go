@@ -34,6 +34,8 @@ type diskUsageModel struct {
 	Brokers  []brokerDiskModel `tfsdk:"brokers"`
 	Topics   []topicDiskModel  `tfsdk:"topics"`
 	Problems []types.String    `tfsdk:"problems"`
+
+	HoursUntilLimit types.Int64 `tfsdk:"hours_until_limit"`
 }
 
 type brokerDiskModel struct {
@@ -79,7 +81,7 @@ func withUsage(attributes map[string]schema.Attribute) map[string]schema.Attribu
 			"all records. This attribute, `remote_bytes` and `settles_at_bytes` are null if the topic is compacted, " +
 			"or if a partition has no leader or begins with a record that is dated ahead.",
 		"settles_at_bytes": "The average `disk_bytes` in the steady state, if the write rate stays the " +
-			"same. Null if retention is unlimited, or has stopped deleting.",
+			"same. If retention has stopped deleting, the size in a year. Null if retention is unlimited.",
 	} {
 		attributes[name] = schema.Int64Attribute{Computed: true, MarkdownDescription: description}
 	}
@@ -94,9 +96,15 @@ func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaReque
 			"wait_for": tfvalue.WaitForAttribute(),
 			"problems": schema.ListAttribute{
 				Computed: true, ElementType: types.StringType,
-				MarkdownDescription: "Sentences that name each log directory that is expected to exceed the disk " +
-					"limit, each topic that stores far more than its retention allows, and whatever cannot be " +
-					"measured. Empty on a healthy cluster.",
+				MarkdownDescription: "One sentence for each cause that takes a log directory or the budget above its " +
+					"limit, for topics that have stopped deleting, and for whatever cannot be checked. Empty if " +
+					"everything was checked and is healthy.",
+			},
+			"hours_until_limit": schema.Int64Attribute{
+				Computed: true,
+				MarkdownDescription: "Whole hours until the first log directory, or the budget, exceeds its limit at " +
+					"the current rates. 0 if one already does. Null if none does within a year, or if no size is " +
+					"known.",
 			},
 			"brokers": schema.ListNestedAttribute{
 				Computed: true,
@@ -119,7 +127,8 @@ func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaReque
 					},
 					"worst_case_bytes": schema.Int64Attribute{
 						Computed: true, MarkdownDescription: "Like `expected_bytes`, but with every replica at its " +
-							"peak, just before a segment is deleted.",
+							"peak, just before a segment is deleted. Unlike a plan's worst case, it assumes no " +
+							"higher rate.",
 					},
 				}},
 			},
@@ -153,12 +162,16 @@ func (d *diskUsageDataSource) Read(ctx context.Context, req datasource.ReadReque
 		return
 	}
 
-	usage, ledger := c.usage(ctx), newTrafficLedger(ctx, c.clusterInfo, c, d.session.settings.Quota)
-	problems := append(storagelimit.CheckOffline(disks), usage.checkRates(c.snapshot.TopicNames()...)...)
+	usage := c.usage(ctx)
+	problems := usage.checkRates(c.snapshot.TopicNames()...)
+	for _, gap := range storagelimit.OfflineGaps(disks) {
+		problems = append(problems, gap.Warning())
+	}
 	resp.Diagnostics.Append(d.session.reporter.Report(problems, path.Root)...)
 
-	model.Brokers = brokerDisks(disks, c.snapshot.Brokers, ledger.BrokerSizes())
-	model.Problems, model.Topics = tfvalue.Strings(ledger.Problems()), []topicDiskModel{}
+	health := storagelimit.CheckHealth(&c.Cluster, d.session.settings.Quota, usage.Measurements)
+	model.Problems, model.HoursUntilLimit = tfvalue.Strings(health.Problems), types.Int64PointerValue(health.HoursLeft)
+	model.Brokers, model.Topics = brokerDisks(disks, c.snapshot.Brokers, health.Brokers), []topicDiskModel{}
 	for name := range disks.Topics {
 		topic := topicDiskModel{Name: name, usageModel: newUsageModel(usage.of(name))}
 		if live, readable := c.snapshot.Topics[name]; readable {

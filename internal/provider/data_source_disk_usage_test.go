@@ -136,7 +136,8 @@ func TestDiskUsage_RateIsZeroAfterAllRecordsHaveExpired(t *testing.T) {
 	}
 }
 
-// The topic keeps six hours, but still has three days, because its second record is dated next year.
+// The topic keeps six hours, but still has three days, because its second record is dated next year. At this rate, it
+// has 112 GB by then.
 func TestDiskUsage_NamesATopicThatHasStoppedDeleting(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -151,7 +152,7 @@ func TestDiskUsage_NamesATopicThatHasStoppedDeleting(t *testing.T) {
 	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+usageBlocks+
 		`output "problems" { value = data.kafkastorage_disk_usage.all.problems }`)
 	got := tftest.PickJSON(w.Outputs(), "orders", "problems")
-	if !strings.HasSuffix(got["orders"], ",null]") || !strings.Contains(got["problems"], "timestamp in the future") {
+	if !strings.HasSuffix(got["orders"], ",111942]") || !strings.Contains(got["problems"], "timestamp in the future") {
 		t.Error(got)
 	}
 }
@@ -178,6 +179,58 @@ func TestDocs_NightlyChecksNoticeTraffic(t *testing.T) {
 		w.Apply(tftest.Success).Omits(t, "Warning")
 		w.Plan(tftest.NoChanges).Omits(t, "used_bytes")
 		fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 8e8, UsedBytes: 3e8, Topics: map[string]int64{"orders": 3e8}})
-		w.Apply(code).Contains(t, "The expected size of broker 2 is", `grow most: "orders"`)
+		w.Apply(code).Contains(t, "Broker 0 is at 38 %, and reaches its limit of 85 % in about 5 days.",
+			`Growing fastest: "orders"`)
+	}
+}
+
+// The topic adds 75 MB a day, and keeps it.
+func TestDocs_TimeLeftOpensATicketOrPages(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.CreateTopic(t, "orders", 1, map[string]string{"retention.ms": "-1"})
+	if err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), "orders", 100,
+		kafkatest.Every(time.Hour, 96)); err != nil {
+		t.Fatal(err)
+	}
+
+	blocks := blocksOf(docs("guides/storage-limit.md"), "terraform")
+	example := blocks[slices.IndexFunc(blocks, func(b string) bool { return strings.Contains(b, "hours_until_limit") })]
+	w := tftest.NewWorkspace(t, "")
+	writeExample(w, fake, example)
+
+	for size, want := range map[int64]string{1e12: "none", 1e10: "none", 1e9: "ticket", 4e8: "page", 3e8: "page"} {
+		fake.SetDisks(kafkatest.FakeDisks{TotalBytes: size, UsedBytes: 3e8, Topics: map[string]int64{"orders": 3e8}})
+		if got := w.Outputs()["action"]; got != want {
+			t.Errorf("disks of %d bytes: %v, want %s", size, got, want)
+		}
+	}
+}
+
+func TestDiskUsage_SearchesNoMoreThanAGrowingPlan(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.CreateTopic(t, "orders", 4, nil)
+	if err := kafkatest.WriteAgedTo(t.Context(), fake.Bootstrap(), "orders", 4, 100,
+		kafkatest.Every(time.Hour, 200)); err != nil {
+		t.Fatal(err)
+	}
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1e12, Topics: map[string]int64{"orders": 3e8}})
+
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
+	searches := func(configuration string, code int) (count int) {
+		fake.ForgetRequests()
+		w.Write(configuration)
+		w.Plan(code)
+		for _, request := range fake.Received() {
+			count += request.Searches
+		}
+		return count
+	}
+
+	ofPlan := searches(topic("new", 1, ""), tftest.Changes)
+	ofCheck := searches(`data "kafkastorage_disk_usage" "all" {}`, tftest.NoChanges)
+	if ofCheck != ofPlan || ofPlan == 0 {
+		t.Errorf("the check has sent %d searches, and the plan %d", ofCheck, ofPlan)
 	}
 }

@@ -140,8 +140,15 @@ func (d *reservedStorageDataSource) checkTotals(
 		return problems
 	}
 
-	problems = append(problems, storagelimit.CheckUnmeasured(ledger)...)
-	if quota.Accounting == storagelimit.Measured {
+	isMeasured := quota.Accounting == storagelimit.Measured
+	for _, gap := range ledger.Gaps() {
+		isDisk := gap.Kind == storagelimit.OfflineDirs || gap.Kind == storagelimit.UnresponsiveBrokers
+		if gap.Kind == storagelimit.UnmeasuredTopics || isDisk && isMeasured {
+			problems = append(problems, gap.Warning())
+		}
+	}
+
+	if isMeasured {
 		return append(problems, limiter.checkDisks(ctx, quota.Enforcement)...)
 	}
 	return append(problems, limiter.checkVisibility(ctx, c, c.TopicPrefix, storagelimit.Warn)...)

@@ -184,7 +184,10 @@ func TestDocs_ReadmeError(t *testing.T) {
 	t.Parallel()
 	page := readText(readme)
 	fake := kafkatest.StartFake(t, tieredFake())
-	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40, UsedBytes: 600 << 30})
+	fake.CreateTopic(t, "orders", 1, nil)
+	fake.SetDisks(kafkatest.FakeDisks{
+		TotalBytes: 1 << 40, UsedBytes: 600 << 30, Topics: map[string]int64{"orders": 600 << 30},
+	})
 	w, example := tftest.NewWorkspace(t, ""), blocksOf(page, "terraform")[0]
 
 	writeExample(w, fake, example)
@@ -332,7 +335,10 @@ func TestDocs_GettingStarted(t *testing.T) {
 	}
 
 	page, fake := docs("guides/getting-started.md"), kafkatest.StartFake(t, tieredFake())
-	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40, UsedBytes: 600 << 30})
+	fake.CreateTopic(t, "orders", 1, nil)
+	fake.SetDisks(kafkatest.FakeDisks{
+		TotalBytes: 1 << 40, UsedBytes: 600 << 30, Topics: map[string]int64{"orders": 600 << 30},
+	})
 	configurations, outputs := blocksOf(page, "hcl"), blocksOf(page, "text")
 	w := tftest.NewWorkspace(t, "")
 	w.Env["HOME"], w.Env["TF_CLI_CONFIG_FILE"] = home, ""

@@ -152,7 +152,7 @@ output "fits" { value = local.all.headroom_bytes <= local.all.limit_bytes }`)
 	got := w.Plan(tftest.Changes)
 	got.Contains(t, "fits = true")
 	for _, report := range []tftest.Result{file.take(), got} {
-		report.Contains(t, "**This plan fits, with a warning.**", "| broker 1 | not reported |",
+		report.Contains(t, "**This plan fits, with a warning.**", "The disks of broker 1 are not checked",
 			"cannot describe 1 topic", "(a guess: its rate is unknown)", "Warning: "+titleUnresponsive)
 	}
 }

@@ -188,10 +188,7 @@ func (l *storageLimiter) newLedger(ctx context.Context, c *clusterInfo, usage us
 func newTrafficLedger(
 	ctx context.Context, c *clusterInfo, usage usageSource, quota storagelimit.Settings,
 ) *storagelimit.Ledger {
-	settings := storagelimit.Settings{
-		Accounting: storagelimit.Measured, Enforcement: storagelimit.Off,
-		CapacityBytes: quota.CapacityBytes, LimitPercent: quota.LimitPercent, DiskLimitPercent: quota.DiskLimitPercent,
-	}
+	settings := quota.Observing()
 	if !c.Platform.HasDisks {
 		return storagelimit.NewLedger(&c.Cluster, settings, nil)
 	}

@@ -5,7 +5,6 @@ package provider
 
 import (
 	"context"
-	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
@@ -18,15 +17,6 @@ type storageCheck struct {
 	ledger      *storagelimit.Ledger
 	enforcement storagelimit.Enforcement
 	repeats     *problem.Repeats
-
-	blindSpots *blindSpots
-}
-
-// blindSpots are warnings that do not depend on the plan, so they are computed once.
-type blindSpots struct {
-	all []problem.Problem
-	// hidden only matter if more than an estimate is compared with the limit.
-	hidden []problem.Problem
 }
 
 // judge returns the verdict so far, after a change was added to the ledger.
@@ -49,21 +39,19 @@ func (s *storageCheck) judge(ctx context.Context, change storagelimit.Proposal) 
 }
 
 // checkCluster warns about conditions under which the disks can fill up whatever the limit rejects.
-func (s *storageCheck) checkCluster(ctx context.Context, growth storagelimit.Growth) []problem.Problem {
-	if !growth.Budget && !growth.Disks {
-		return nil
-	}
-
-	if l := s.limiter; s.blindSpots == nil {
-		found := storagelimit.CheckUnmeasured(s.ledger)
-		if disks, err := l.client.Usage.Disks(ctx); err == nil {
-			found = append(found, storagelimit.CheckCapacity(&s.cluster.Cluster, l.settings.Quota.Budget(), disks)...)
+func (s *storageCheck) checkCluster(ctx context.Context, growth storagelimit.Growth) (problems []problem.Problem) {
+	for _, gap := range s.ledger.Gaps() {
+		if gap.Concerns(growth) {
+			problems = append(problems, gap.Warning())
 		}
-		s.blindSpots = &blindSpots{all: found, hidden: storagelimit.CheckHidden(s.ledger)}
+	}
+	if !growth.Budget && !growth.Disks {
+		return problems
 	}
 
-	if growth.Estimated {
-		return s.blindSpots.all
+	disks, err := s.limiter.client.Usage.Disks(ctx)
+	if err != nil {
+		return problems
 	}
-	return slices.Concat(s.blindSpots.all, s.blindSpots.hidden)
+	return append(problems, storagelimit.CheckCapacity(&s.cluster.Cluster, s.limiter.settings.Quota.Budget(), disks)...)
 }

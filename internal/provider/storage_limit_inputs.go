@@ -5,8 +5,6 @@ package provider
 
 import (
 	"context"
-	"fmt"
-	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
@@ -59,11 +57,9 @@ func (l *storageLimiter) checkDisks(ctx context.Context, enforcement storagelimi
 	return l.diskProblems(disks, err, enforcement)
 }
 
-// diskProblems explains why some or all disks are missing from the check.
+// diskProblems explains why all disks are missing from the check.
 func (l *storageLimiter) diskProblems(
-	disks measurement.Disks,
-	err error,
-	enforcement storagelimit.Enforcement,
+	disks measurement.Disks, err error, enforcement storagelimit.Enforcement,
 ) []problem.Problem {
 	settings := l.settings
 
@@ -75,7 +71,7 @@ func (l *storageLimiter) diskProblems(
 		fix = "Brokers before Kafka 3.3 do not report disk sizes. Set capacity_bytes to the size of all disks, and " +
 			`accounting = "measured", in storage_quota.`
 	default:
-		return append(storagelimit.CheckOffline(disks), checkUnresponsive(disks)...)
+		return nil
 	}
 
 	found := problem.Warnf("", titleNoDisks, "The storage limit is compared with the brokers' disks. %s", fix)
@@ -101,19 +97,6 @@ func explainNoDisks(settings providerconfig.Settings, err error) string {
 		return settings.MissingPermission(err)
 	}
 	return tfrun.ConnectionProblem(err, settings).Detail
-}
-
-func checkUnresponsive(disks measurement.Disks) []problem.Problem {
-	var ids []string
-	for _, id := range disks.Unresponsive {
-		ids = append(ids, fmt.Sprint(id))
-	}
-	if ids == nil {
-		return nil
-	}
-	return []problem.Problem{problem.Warnf("", "Some brokers do not respond",
-		"The storage limit is checked without the disks of these brokers: %s. Plan again when they are back.",
-		strings.Join(ids, ", ")).Shared()}
 }
 
 // checkCounts rejects a topic that relies on cluster defaults that cannot be read. The apply would know no more.

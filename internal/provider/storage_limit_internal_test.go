@@ -24,14 +24,6 @@ func TestMessages_StorageLimiter(t *testing.T) {
 	s.limiter.settings.Quota = storagelimit.Settings{Accounting: storagelimit.Measured, Enforcement: storagelimit.Error}
 	all = append(all, s.limiter.deferToApply(types.StringUnknown(), true)...)
 	all = append(all, s.limiter.diskProblems(measurement.Disks{}, nil, storagelimit.Error)...)
-	all = append(
-		all,
-		s.limiter.diskProblems(
-			measurement.Disks{Brokers: map[int64]measurement.Disk{1: {}}, Unresponsive: []int64{2, 3}},
-			nil,
-			storagelimit.Error,
-		)...)
-
 	all = append(all, s.limiter.diskProblems(measurement.Disks{}, context.DeadlineExceeded, storagelimit.Error)...)
 	s.limiter.settings.Platform = platform.ApsaraMQ
 	all = append(all, s.limiter.diskProblems(measurement.Disks{}, context.DeadlineExceeded, storagelimit.Error)...)

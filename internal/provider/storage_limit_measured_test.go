@@ -176,7 +176,7 @@ func TestMeasured_ExplainsUnreadableDisks(t *testing.T) {
 		"down": {
 			kafkatest.FakeOptions{},
 			"", true, tftest.Changes,
-			[]string{"Warning: " + titleUnresponsive, "these brokers: 0."},
+			[]string{"Warning: " + titleUnresponsive, "disks of broker 0 are"},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -196,7 +196,7 @@ func TestMeasured_ExplainsUnreadableDisks(t *testing.T) {
 
 			got := w.Plan(tt.code)
 			got.Contains(t, tt.wantText...)
-			if n := got.Count("kafka-acls.sh") + got.Count("Set capacity_bytes") + got.Count("these brokers"); n != 1 {
+			if n := got.Count("kafka-acls.sh") + got.Count("Set capacity_bytes") + got.Count("of broker 0"); n != 1 {
 				t.Errorf("the cause appears %d times:\n%s", n, got.Text)
 			}
 		})

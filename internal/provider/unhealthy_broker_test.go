@@ -46,7 +46,7 @@ func TestUnhealthyBroker_IsWaitedForOncePerProcess(t *testing.T) {
 
 		name := fmt.Sprint("new", round)
 		configuration += topic(name, 1, "replication_factor = 2")
-		run(2, func() { w.ApplyConfig(configuration).Contains(t, titleUnresponsive, "these brokers: 0.") })
+		run(2, func() { w.ApplyConfig(configuration).Contains(t, titleUnresponsive, "disks of broker 0 are") })
 		if !fake.Has(name) {
 			t.Errorf("%s was not created", name)
 		}

@@ -4,6 +4,7 @@
 package provider
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -162,18 +163,19 @@ func (u topicUsage) of(topic string) traffic.Usage {
 
 // checkRates warns about those of the topics that have data, but no rate because their offsets could not be read.
 func (u topicUsage) checkRates(topics ...string) []problem.Problem {
-	var failures []error
+	var unread []string
+	var cause error
 	for _, name := range topics {
 		state, exists := u.cluster.Topics[name]
 		log := traffic.Log{Bounds: u.cluster.BoundsOf(state), Stored: u.Disks.Topics[name], Offsets: u.Offsets[name]}
 		isUnread := log.Failure() != nil && !errors.Is(log.Failure(), traffic.ErrFutureTimestamp)
 		if exists && isUnread && log.Stored.Bytes > 0 && !log.Bounds.Compacts {
-			failures = append(failures, log.Failure())
+			unread, cause = append(unread, name), cmp.Or(cause, log.Failure())
 		}
 	}
 
-	if failures == nil {
+	if unread == nil {
 		return nil
 	}
-	return storagelimit.WarnUnread(int64(len(failures)), failures[0])
+	return []problem.Problem{storagelimit.UnreadGap(unread[0], len(unread)-1, cause).Warning()}
 }

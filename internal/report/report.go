@@ -13,7 +13,6 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
 // Plan is what a report shows.
@@ -87,9 +86,8 @@ func (p Plan) notes() string {
 	if slices.ContainsFunc(p.Storage.Disks, func(disk storagelimit.Fill) bool { return disk.IsScaled }) {
 		notes.WriteString("The limit of the disks is scaled up to `capacity_bytes`.\n")
 	}
-	if hidden := p.Storage.HiddenTopics; hidden > 0 {
-		fmt.Fprintf(&notes, "The provider cannot describe %s, so only today's size is counted there.\n",
-			units.Count(hidden, "topic"))
+	for _, gap := range p.Storage.Gaps {
+		notes.WriteString(code(gap.What) + "\n")
 	}
 	return notes.String()
 }

@@ -28,7 +28,7 @@ func TestMarkdown_ShowsEveryPart(t *testing.T) {
 		Server: "kafka:9093", TopicPrefix: "shop.", Deleted: []string{"shop.old", "shop.old"},
 		Problems: []problem.Problem{warning, warning},
 		Storage: storagelimit.Overview{
-			IsEnforced: true, SilentBrokers: []int64{3}, HiddenTopics: 2,
+			IsEnforced: true, Gaps: []storagelimit.Gap{{What: "Broker 3 is silent."}},
 			Budget: &storagelimit.Fill{
 				Size: 1000, Limit: 850, Now: 100, WithoutPlan: 150, WithPlan: 500,
 				WorstCase: 500,
@@ -53,10 +53,9 @@ func TestMarkdown_ShowsEveryPart(t *testing.T) {
 |---|--:|--:|--:|--:|--:|---|
 | budget (1,000 B) | 100 B | 150 B | 500 B | 500 B | 850 B | ´██▒▒▒▒▒▒▒▒░░░░░░░░░░´ |
 | broker 1, ´/data´ (1,000 B) | 80.0 % | 82.7 % | 83.0 % | 120.0 % | 104.5 % | ´████████████████▒░░░´ |
-| broker 3 | not reported |
 
 The limit of the disks is scaled up to ´capacity_bytes´.
-The provider cannot describe 2 topics, so only today's size is counted there.
+´Broker 3 is silent.´
 
 | topic | change |
 |---|---|
@@ -99,7 +98,7 @@ func TestMarkdown_TextStaysText(t *testing.T) {
 			Server: text, TopicPrefix: text, Deleted: []string{text},
 			Problems: []problem.Problem{{Title: text, Detail: text}},
 			Storage: storagelimit.Overview{
-				HiddenTopics: 1, Disks: []storagelimit.Fill{{Path: text, Size: 1}},
+				Gaps: []storagelimit.Gap{{What: text}}, Disks: []storagelimit.Fill{{Path: text, Size: 1}},
 				Topics: []storagelimit.TopicGrowth{{Name: text}},
 			},
 		}

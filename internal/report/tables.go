@@ -45,9 +45,6 @@ func fillTable(o storagelimit.Overview) string {
 	if more := len(o.Disks) - shownDisks; more > 0 {
 		rows = append(rows, row(fmt.Sprintf("and %d emptier disks", more)))
 	}
-	for _, broker := range o.SilentBrokers {
-		rows = append(rows, row(fmt.Sprintf("broker %d", broker), "not reported"))
-	}
 
 	return table("| | now | without this plan | with it | worst case | limit | |\n|---|--:|--:|--:|--:|--:|---|\n",
 		rows)

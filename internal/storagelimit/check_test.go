@@ -319,23 +319,26 @@ func TestMessages_StorageLimit(t *testing.T) {
 		storagelimit.CheckVisibility(&f.Cluster, "", false, nil, storagelimit.Error),
 		storagelimit.CheckVisibility(&f.Cluster, "", true, map[string]error{"orders": errors.New("denied")},
 			storagelimit.Warn),
-		storagelimit.CheckOffline(measurement.Disks{Offline: f.Disks.Dirs}),
 	)
 
 	f.Disks.Dirs[2].Cordoned = true
 	all = append(all, storagelimit.CheckCordons(&f.Cluster, f.Disks, "orders", 3)...)
 
-	for _, failure := range []error{errors.New("a leader did not report offsets in time"), traffic.ErrFutureTimestamp} {
-		for name := range f.Offsets {
-			f.offsets(name, measurement.Offsets{Failure: failure})
-		}
+	addGaps := func() {
 		ledger, _ := f.plan(measured)
-		all = append(all, storagelimit.CheckUnmeasured(ledger)...)
+		for _, gap := range ledger.Gaps() {
+			all = append(all, gap.Warning())
+		}
+	}
+	for _, failure := range []error{errors.New("a leader did not report offsets in time"), traffic.ErrFutureTimestamp} {
+		f.offsets("orders", measurement.Offsets{Failure: failure})
+		addGaps()
 	}
 
 	clear(f.Topics)
-	ledger, _ := f.plan(measured)
-	all = append(all, storagelimit.CheckHidden(ledger)...)
+	f.Disks.Offline, f.Disks.Unresponsive = f.Disks.Dirs, []int64{2, 3}
+	addGaps()
+	f.Disks.Offline, f.Disks.Unresponsive = nil, nil
 
 	f.TopicPrefix, f.Platform = "payments.", platform.EventStreams
 	all = slices.Concat(

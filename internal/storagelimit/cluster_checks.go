@@ -4,7 +4,6 @@
 package storagelimit
 
 import (
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -16,7 +15,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
@@ -87,94 +85,6 @@ func CheckCapacity(c *plan.Cluster, limit Limit, disks measurement.Disks) []prob
 				"below the limit.", p.Name).Shared()}
 	}
 	return nil
-}
-
-// CheckOffline warns about log directories that have failed.
-func CheckOffline(disks measurement.Disks) []problem.Problem {
-	if len(disks.Offline) == 0 {
-		return nil
-	}
-
-	first, others := disks.Offline[0], andMore(len(disks.Offline)-1)
-	return []problem.Problem{problem.Warnf("", "Log directory is offline",
-		"Log directory %q of broker %d%s is offline, so its size and data are not counted. It may be full: free or "+
-			"replace the volume, and restart the broker.", first.Path, first.Broker, others).Shared()}
-}
-
-// CheckUnmeasured warns about the topics whose size the ledger projects, but whose rate is lost to bad evidence.
-func CheckUnmeasured(l *Ledger) []problem.Problem {
-	if l.measurements == nil {
-		return nil
-	}
-
-	var unread, misdated []*topic
-	for _, b := range l.ranked(func(b *booking) int64 { return b.topic.Stored.Bytes }) {
-		switch t := b.topic; {
-		case !t.exists || t.Bounds.Compacts || b.reserved > 0 || t.Failure() == nil:
-		case t.Rates(t.Bounds.RetentionMs).AreKnown():
-		case !errors.Is(t.Failure(), traffic.ErrFutureTimestamp):
-			unread = append(unread, t)
-		case l.isSignificant(t.Stored.ReplicaBytes):
-			misdated = append(misdated, t)
-		}
-	}
-
-	switch {
-	case unread != nil:
-		return WarnUnread(int64(len(unread)), unread[0].Failure())
-	case misdated != nil:
-		return []problem.Problem{problem.Warnf("", titleUnmeasured,
-			"The growth of topic %q%s is unknown, because its first record is dated in the future.\n"+
-				"Kafka keeps that record and all later ones until then. Its owner can end that with a size limit "+
-				"(retention.bytes), which deletes the oldest records.",
-			misdated[0].name, andMore(len(misdated)-1)).Shared()}
-	}
-	return nil
-}
-
-// isSignificant reports whether a topic stores a thousandth of a disk or of the budget. A wrong timestamp can last for
-// years, so a test topic that has one must not make every plan warn.
-func (l *Ledger) isSignificant(bytes int64) bool {
-	return slices.ContainsFunc(l.storage, func(on *constraint) bool { return bytes >= on.size/1000 })
-}
-
-const titleUnmeasured = "Write rates cannot be measured"
-
-// WarnUnread warns about topics whose offsets could not be read.
-func WarnUnread(topics int64, cause error) []problem.Problem {
-	return []problem.Problem{problem.Warnf("", titleUnmeasured,
-		"The growth of %s is unknown, because reading offsets failed: %s\n"+
-			"Check the brokers' logs. If they are only slow, raise request_timeout.",
-		units.Count(topics, "topic"), problem.Sentence(cause)).Shared()}
-}
-
-func andMore(count int) string {
-	if count == 0 {
-		return ""
-	}
-	return fmt.Sprintf(" (and %d more)", count)
-}
-
-// CheckHidden warns about the topics with data that count, but that the principal may not describe.
-func CheckHidden(l *Ledger) []problem.Problem {
-	topics := l.hiddenTopics(l.cluster.Counts)
-	if topics == 0 {
-		return nil
-	}
-
-	return []problem.Problem{problem.Warnf("", "Growth of other topics is not counted",
-		"Only the current size of %s is counted. %s", units.Count(topics, "topic"),
-		l.cluster.Principal.Grant(l.cluster.TopicPrefix+"*", "Describe", "DescribeConfigs")).Shared()}
-}
-
-// hiddenTopics counts those of the matching topics that have data, but that the principal may not describe.
-func (l *Ledger) hiddenTopics(matches func(name string) bool) (count int64) {
-	for name, b := range l.bookings {
-		if !b.topic.exists && b.topic.Stored.Bytes > 0 && matches(name) {
-			count++
-		}
-	}
-	return count
 }
 
 // CheckCordons rejects a replication factor that needs a cordoned broker. Kafka rejects every assignment that lists

@@ -125,6 +125,26 @@ func (c *constraint) bytesUntil(threshold int64) int64 {
 // fill is the expected size in millionths of the constraint's size.
 func (c *constraint) fill() int64 { return saturating.MulDiv(c.expected.value(), 1e6, max(c.size, 1)) }
 
+// otherFiles is what a disk holds besides replicas.
+func (c *constraint) otherFiles() int64 {
+	if c.kind != diskBytes {
+		return 0
+	}
+
+	bytes := c.used
+	for _, replica := range c.replicas {
+		bytes -= replica
+	}
+	return max(0, bytes)
+}
+
+// hasManyOtherFiles is false for what any file system needs for itself.
+func (c *constraint) hasManyOtherFiles() bool { return c.otherFiles() > c.size/10 }
+
+func (c *constraint) isMostlyOtherFiles() bool {
+	return c.hasManyOtherFiles() && c.otherFiles() > c.used/2
+}
+
 func (c *constraint) String() string {
 	switch {
 	case c.kind == budgetBytes:

@@ -4,6 +4,7 @@
 package storagelimit
 
 import (
+	"cmp"
 	"fmt"
 	"math/big"
 	"slices"
@@ -36,9 +37,10 @@ func describeExcess(l *Ledger, on *constraint, b *booking) string {
 		return describeReserved(l, b)
 	}
 
-	return fmt.Sprintf("Topic %q%s would fill %s to %s. The limit is %s.%s\n%s\n%s\n%s",
+	return fmt.Sprintf("Topic %q%s would fill %s to %s. The limit is %s.%s%s\n%s\n%s\n%s",
 		b.topic.name, describeRate(l, b), on, on.describeFill(&on.expected), on.describeLimit(),
-		describePurge(l, on, &on.expected), howToFit(l, on, b), describeEstimates(l), figures(on))
+		describePurge(l, on, &on.expected), describeOtherFiles(on), howToFit(l, on, b), describeEstimates(l),
+		figures(on))
 }
 
 // describeFurtherExcess is for the topics after the first that do not fit. It uses the unit of the full message.
@@ -84,6 +86,15 @@ func describePurge(l *Ledger, on *constraint, bytes *total) string {
 	}
 	return fmt.Sprintf(" %s deletes unexpired records from %s.", l.cluster.Platform.Title,
 		strings.Join(thresholds, " or "))
+}
+
+// describeOtherFiles says so if changing topics would free little of a disk.
+func describeOtherFiles(on *constraint) string {
+	if !on.isMostlyOtherFiles() {
+		return ""
+	}
+	return fmt.Sprintf(" Of the %s in use, %s are not topics: find out what else is on that volume.",
+		readable(on.used), readable(on.otherFiles()))
 }
 
 // reassignmentHelps reports whether brokers that hold much less than a disk could take its excess.
@@ -136,11 +147,12 @@ func (c *constraint) withoutPlan() int64 {
 }
 
 func describeSmallPlan(l *Ledger, on *constraint, b *booking) string {
+	fix := cmp.Or(strings.TrimSpace(describeOtherFiles(on)),
+		"Before you add more, lower the retention of topics that you manage, or ask for more storage.")
 	return fmt.Sprintf("Topic %q adds to %s, whose expected size is %s. The limit is %s, and this plan only passes "+
-		"because it adds at most %d %%.%s\n"+
-		"Before you add more, lower the retention of topics that you manage, or ask for more storage.\n\n%s",
+		"because it adds at most %d %%.%s\n%s\n\n%s",
 		b.topic.name, on, on.describeFill(&on.expected), on.describeLimit(), smallPlanPercent,
-		describePurge(l, on, &on.expected), figures(on))
+		describePurge(l, on, &on.expected), fix, figures(on))
 }
 
 // describeWorstCase names the topic of the plan whose worst case is furthest from its expected size, and why.
@@ -150,8 +162,9 @@ func describeWorstCase(l *Ledger, on *constraint, caller *booking) string {
 		b = uncertain[0]
 	}
 
-	text := fmt.Sprintf("In the worst case, the plan so far fills %s to %s.%s\nThat depends most on topic %q. %s\n",
-		on, on.describeFill(&on.worst), describePurge(l, on, &on.worst), b.topic.name, whyUncertain(l, on, b))
+	text := fmt.Sprintf("In the worst case, the plan so far fills %s to %s.%s%s\nThat depends most on topic %q. %s\n",
+		on, on.describeFill(&on.worst), describePurge(l, on, &on.worst), describeOtherFiles(on),
+		b.topic.name, whyUncertain(l, on, b))
 	if options := (search{ledger: l, booking: b}).options(); options != "" {
 		text += options + "\n"
 	}

@@ -97,6 +97,12 @@ func diskScenarios() []scenario {
 	add("a small plan above the limit", uneven(), measured, aboveLimit, "",
 		change("new", kept(1, 3, day, unlimited), 1))
 
+	shared := disks().idle("a", week(1, 3), 8*mib).resize(0, 200*mib, 168*mib)
+	add("most of a disk is not topics", shared, measured, rejected, "Of the 176.0 MiB in use, 168.0 MiB are not topics",
+		change("new", week(3, 3), 35))
+	add("a small plan on such a disk", shared, measured, aboveLimit, "1 %.\nOf the 176.0 MiB in use",
+		change("new", kept(1, 3, day, unlimited), 1))
+
 	skewed := disks().with("a", kept(12, 3, 7*day, 15*mib), mib/2, 7*day).edit(func(f *fixture) {
 		f.Disks.Topics["a"].Partitions[0] = 16 * mib
 		f.Offsets["a"][0] = measurement.Offsets{

@@ -217,6 +217,12 @@ func (f *fixture) plan(
 	return ledger, problems
 }
 
+// health runs the nightly check.
+func (f *fixture) health(settings storagelimit.Settings) storagelimit.Health {
+	settings.DiskLimitPercent = settings.DefaultDiskLimitPercent(f.Platform)
+	return storagelimit.CheckHealth(&f.Cluster, settings, f.Measurements)
+}
+
 // verdict is the first error, or else the first warning.
 func verdict(problems []problem.Problem) (verdict, detail string) {
 	if i := slices.IndexFunc(problems, func(p problem.Problem) bool { return p.Severity == problem.Error }); i >= 0 {

@@ -122,8 +122,7 @@ func TestRates_OfATieredTopicCoverItsWeekdays(t *testing.T) {
 		Recent: 100, LocalStart: 200, End: 216, RecentAgeMs: 7 * day, Days: []int64{8, 8, 20, 20, 20, 20, 20},
 	})
 
-	ledger, _ := f.plan(measured)
-	if size := ledger.BrokerSizes()[0]; size.ExpectedBytes < 40*mib || size.PeakBytes > 45*mib {
+	if size := f.health(measured).Brokers[0]; size.ExpectedBytes < 40*mib || size.PeakBytes > 45*mib {
 		t.Errorf("%+v", size)
 	}
 }

@@ -5,50 +5,111 @@ package storagelimit
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
-// Problems is the nightly check of a ledger without changes: one sentence for each disk that traffic alone is going to
-// take above its limit, each topic that has stopped deleting, and each broker or log directory that cannot be checked.
-func (l *Ledger) Problems() []string {
-	var problems []string
-	for _, d := range l.disks.visible() {
-		if d.expected.exceeds(d.limit) {
-			problems = append(problems, fmt.Sprintf("The expected size of %s is %s, and the limit is %s.%s",
-				d, d.describeFill(&d.expected), d.describeLimit(), l.describeGrowers(d)))
-		}
-	}
+// urgentHours is the time left at which a disk is a problem although its expected size fits. It covers a weekend.
+const urgentHours = 72
 
-	for _, name := range slices.Sorted(maps.Keys(l.bookings)) {
-		t := l.bookings[name].topic
-		if cause := t.WhyNotDeleting(); t.exists && cause != "" {
-			problems = append(problems, fmt.Sprintf("Topic %q stores %s, far more than its retention allows. %s",
-				name, readable(t.Stored.Bytes), cause))
-		}
-	}
-
-	for _, broker := range l.silentBrokers() {
-		problems = append(problems, fmt.Sprintf("Broker %d does not report the size of its disks.", broker))
-	}
-	if l.measurements != nil {
-		for _, dir := range l.measurements.Disks.Offline {
-			problems = append(problems, fmt.Sprintf("Log directory %q of broker %d is offline.", dir.Path, dir.Broker))
-		}
-	}
-	for _, unmeasured := range CheckUnmeasured(l) {
-		sentence, _, _ := strings.Cut(unmeasured.Detail, "\n")
-		problems = append(problems, sentence)
-	}
-	return problems
+// Health is the result of the nightly check.
+type Health struct {
+	// HoursLeft is the time until the first disk or the budget exceeds its limit. It is nil if none does within a
+	// year.
+	HoursLeft *int64
+	// Problems has a sentence for each cause that fills a disk or the budget, and for everything that was not checked.
+	Problems []string
+	// Brokers has the sizes of the brokers that report their disks, by ID.
+	Brokers map[int64]BrokerSize
 }
 
-// describeGrowers names the topics that are going to add most to a disk.
-func (l *Ledger) describeGrowers(d *constraint) string {
-	growth := func(b *booking) int64 { return b.demand.on(d).expected }
-	if growers := l.topTopics(d, growth); growers != "" {
-		return " These topics grow most: " + growers + "."
+// CheckHealth is the nightly check. It looks at what the topics store, whatever the accounting of the quota is.
+func CheckHealth(c *plan.Cluster, quota Settings, m Measurements) Health {
+	settings := quota.Observing()
+	if !c.Platform.Reservation.CountsReplicas { // the budget is that of one copy, but all are measured
+		settings.CapacityBytes = saturating.Mul(settings.CapacityBytes, max(c.NewTopic.ReplicationFactor, 1))
 	}
-	return " No topic is growing."
+
+	l := NewLedger(c, settings, &m)
+	health := Health{Brokers: l.brokerSizes()}
+
+	var alarms []*alarm
+	for _, course := range l.courses() {
+		hours, isReached := course.hoursLeft()
+		if isReached && (health.HoursLeft == nil || hours < *health.HoursLeft) {
+			health.HoursLeft = &hours
+		}
+		if on := course.on; isReached && hours <= urgentHours || on.expected.exceeds(on.limit) {
+			alarms = append(alarms, &alarm{on: on, hoursLeft: hours, isReached: isReached})
+		}
+	}
+
+	health.Problems = slices.Concat(l.describeAlarms(alarms), l.describeStalls(), l.describeGaps())
+	return health
+}
+
+// describeStalls has one sentence for each reason why topics have stopped deleting.
+func (l *Ledger) describeStalls() (sentences []string) {
+	stalled := map[traffic.Stall][]string{}
+	for _, b := range l.ranked(func(b *booking) int64 { return b.topic.Stored.Bytes }) {
+		t := b.topic
+		stall := t.Stall()
+		isGap := stall == traffic.FutureRecord && (t.isUnmeasured() || !l.isSignificant(t))
+		if t.exists && !isGap {
+			stalled[stall] = append(stalled[stall], fmt.Sprintf("%q (%s)", t.name, readable(t.Stored.Bytes)))
+		}
+	}
+
+	for _, cause := range []struct {
+		stall traffic.Stall
+		text  string
+	}{
+		{traffic.FutureRecord, "A record has a timestamp in the future. " + howToEndHold},
+		{traffic.NotCopied, "Check whether the brokers still copy segments to the remote tier."},
+		{traffic.NotDeleted, "Check the brokers' logs for the reason."},
+	} {
+		if topics := stalled[cause.stall]; topics != nil {
+			sentences = append(sentences,
+				fmt.Sprintf("Retention has stopped deleting in %s. %s", enumerate(topics), cause.text))
+		}
+	}
+	return sentences
+}
+
+func (l *Ledger) describeGaps() (sentences []string) {
+	if p := l.cluster.Platform; !p.HasDisks && l.budget == nil {
+		sentences = append(sentences, fmt.Sprintf("Storage is not checked, because %s has no disks of a fixed size. "+
+			"Set capacity_bytes in storage_quota.", p.Title))
+	}
+
+	for _, gap := range l.gaps {
+		sentences = append(sentences, strings.Join(strings.Fields(gap.What+" "+gap.Fix), " "))
+	}
+	return sentences
+}
+
+// BrokerSize is what a broker's disks are going to hold, on average and with every replica at its peak.
+type BrokerSize struct{ ExpectedBytes, PeakBytes int64 }
+
+func (l *Ledger) brokerSizes() map[int64]BrokerSize {
+	sizes := map[int64]BrokerSize{}
+	add := func(on *constraint, expected, peak int64) {
+		if s := sizes[on.broker]; on.kind == diskBytes && !on.isHidden {
+			sizes[on.broker] = BrokerSize{saturating.Add(s.ExpectedBytes, expected), saturating.Add(s.PeakBytes, peak)}
+		}
+	}
+
+	for _, d := range l.disks.all {
+		add(d, d.used, d.used)
+	}
+	for _, b := range l.bookings {
+		for _, own := range b.demand {
+			add(own.on, own.expected, own.peak)
+		}
+	}
+	return sizes
 }

@@ -4,106 +4,156 @@
 package storagelimit_test
 
 import (
-	"fmt"
-	"math/rand/v2"
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
-func TestProblems_NameWhatNeedsAttention(t *testing.T) {
+func TestHealth_SaysWhenAndWho(t *testing.T) {
+	t.Parallel()
+	kept := func(days int64, settings ...string) plan.State {
+		return topic(1, 3, max(days*day, unlimited), unlimited, append(settings, "segment.bytes=1048576")...)
+	}
+	steady := func(mebibytes int64) []int64 { return slices.Repeat([]int64{mebibytes << 10}, 7) }
+	disks := func() *fixture { return newFixture(3, 100*mib).written("innocent", kept(7), steady(6)...) }
+	const others = " The same cause affects brokers 1 and 2."
+
+	express := newFixture(3, gib).on(platform.MSKExpress).written("a", kept(30), steady(10)...)
+	for name, test := range map[string]struct {
+		cluster  *fixture
+		settings storagelimit.Settings
+		hours    int64 // -1 is none
+		want     string
+	}{
+		"steady": {disks(), measured, -1, ""},
+		"a new topic": {
+			disks().with("new", kept(7), 24*mib, 6*hour), measured, 5,
+			`Broker 0 is at 66 %, and reaches its limit of 85 % in about 5 h. Growing fastest: "new" by 96.0 MiB a ` +
+				`day (usually 0 B).` + others,
+		},
+		"a load that has ended": {
+			disks().with("new", kept(7), 24*mib, 6*hour).
+				edit(func(f *fixture) { f.Offsets["new"][0].HasPaused = true }),
+			measured, -1, "",
+		},
+		"a rise": {
+			newFixture(3, 100*mib).written("a", kept(7), 32<<10, 6<<10, 6<<10, 6<<10, 6<<10, 6<<10, 6<<10), measured,
+			16,
+			`Broker 0 is at 68 %, and reaches its limit of 85 % in about 16 h. Growing fastest: "a" by 32.0 MiB a ` +
+				`day (usually 6.0 MiB).` + others,
+		},
+		"a rise with more than 72 hours left": {
+			newFixture(3, 200*mib).written("a", kept(7), 32<<10, 6<<10, 6<<10, 6<<10, 6<<10, 6<<10, 6<<10), measured,
+			94,
+			"",
+		},
+		"a compacted topic": {
+			disks().with("profiles", kept(7, "cleanup.policy=compact"), 45*mib, day), measured, 0,
+			`Broker 0 is at 87 %, above its limit of 85 %. Largest: "profiles" 45.0 MiB (compacted), "innocent" ` +
+				`42.0 MiB.` + others,
+		},
+		"ten months": {
+			newFixture(1, 366*mib).written("a", topic(1, 1, unlimited, unlimited), steady(1)...), measured, 7356,
+			`Broker 0 is at 2 %, and reaches its limit of 85 % in about 10 months. Growing fastest: "a" by 1.0 MiB ` +
+				`a day.`,
+		},
+		"other files": {
+			newFixture(3, 200*mib).idle("a", kept(-1), 8*mib).resize(1, 200*mib, 168*mib), measured, 0,
+			`Broker 1 is at 88 %, above its limit of 85 %. Largest: "a" 8.0 MiB. 168.0 MiB are not topics.`,
+		},
+		"one of two log directories": {
+			newFixture(1, 100*mib, 100*mib).written("a", topic(1, 1, 13*day, unlimited), steady(10)...), measured, 37,
+			`Log directory "/data/0" of broker 0 is at 70 %, and reaches its limit of 85 % in about 37 h. Growing ` +
+				`fastest: "a" by 10.0 MiB a day.`,
+		},
+		"a budget": {
+			express, capacity(300*mib, 85), 37,
+			`The budget is at 70 %, and reaches its limit of 85 % in about 37 h. Growing fastest: "a" by 30.0 MiB ` +
+				`a day.`,
+		},
+		"neither disks nor a budget": {
+			express,
+			storagelimit.Settings{},
+			-1,
+			"Storage is not checked, because Amazon MSK with Express brokers has no disks of a fixed size. Set " +
+				"capacity_bytes in storage_quota.",
+		},
+	} {
+		got := test.cluster.health(test.settings)
+		if hours := *cmp.Or(got.HoursLeft, new(int64(-1))); hours != test.hours {
+			t.Errorf("%s: %d hours, want %d", name, hours, test.hours)
+		}
+		if text := strings.Join(got.Problems, "\n"); text != test.want {
+			t.Errorf("%s:\n%s\nwant:\n%s", name, text, test.want)
+		}
+	}
+}
+
+func TestHealth_NamesStalledTopicsAndWhatItCannotSee(t *testing.T) {
 	t.Parallel()
 	week := slices.Repeat([]int64{10 << 10}, 7)
 	tiered := func(local string) *fixture {
 		state := topic(1, 1, 30*day, unlimited, "remote.storage.enable=true", "segment.bytes=1048576", local)
-		return newFixture(1, gib).written("t", state, week...)
+		return newFixture(1, 1<<40).written("t", state, week...)
 	}
-	future := func(offsets measurement.Offsets) *fixture {
-		offsets.HasFutureRecord, offsets.Start, offsets.Recent, offsets.LocalStart, offsets.End = true, 9, 9, 9, 99
-		return newFixture(1, gib).with("t", topic(1, 1, 6*hour, unlimited), 70*mib, 0).offsets("t", offsets)
+	holding := func(days, kept int64, settings ...string) *fixture {
+		return newFixture(1, 1<<40).with("t", topic(1, 1, kept*day, unlimited, settings...), days*4*mib, 0).
+			offsets("t", measurement.Offsets{
+				Recent: days - 7, End: days, RecentAgeMs: 7 * day,
+				OldestAgeMs: days * day,
+			})
 	}
-	const stalled, blocked = "far more than its retention allows. Check whether the brokers still copy", "in the future"
+	future := func(bytes int64, offsets measurement.Offsets) *fixture {
+		offsets.Future = &measurement.FutureRecord{AheadMs: 365 * day}
+		state := topic(1, 1, 6*hour, unlimited, "segment.bytes=1073741824")
+		return newFixture(1, 50*gib).with("t", state, bytes, 0).offsets("t", offsets)
+	}
+	first := measurement.Offsets{Failure: traffic.ErrFutureTimestamp}
+	const stopped, uploads, cure = `Retention has stopped deleting in "t"`, "still copy segments", "(retention.bytes)"
 
 	for name, test := range map[string]struct {
 		cluster *fixture
 		want    string
 	}{
-		"healthy": {newFixture(1, gib).written("t", topic(1, 1, 7*day, unlimited), week...), ""},
-		"one of two log directories": {
-			newFixture(1, 100*mib, 100*mib).written("t", topic(1, 1, 13*day, unlimited), week...),
-			`The expected size of log directory "/data/0" of broker 0 is 133 %, and the limit is 85 %. ` +
-				`These topics grow most: "t" 62.0 MiB.`,
-		},
-		"uploads have stalled, by size": {tiered("local.retention.bytes=4194304"), stalled},
-		"uploads have stalled, by time": {tiered("local.retention.ms=21600000"), stalled},
+		"uploads have stalled, by size": {tiered("local.retention.bytes=4194304"), uploads},
+		"uploads have stalled, by time": {tiered("local.retention.ms=21600000"), uploads},
 		"a long local retention":        {tiered("local.retention.ms=604800000"), ""},
+		"a week holds a month":          {holding(30, 7), stopped},
+		"in large segments":             {holding(30, 7, "segment.bytes=1073741824"), stopped},
+		"a week and a segment":          {holding(14, 7, "segment.bytes=1073741824"), ""},
+		"a month holds three":           {holding(90, 30), stopped},
+		"a month holds five weeks":      {holding(35, 30), ""},
 		"a future timestamp": {
-			future(measurement.Offsets{RecentAgeMs: 3 * day, OldestAgeMs: 3 * day}),
-			blocked,
+			future(70*mib, measurement.Offsets{End: 99, RecentAgeMs: 3 * day, OldestAgeMs: 3 * day}), cure,
 		},
 		"it blocks nothing yet": {
-			future(measurement.Offsets{RecentAgeMs: 6 * hour, OldestAgeMs: 6 * hour}),
-			"",
+			future(70*mib, measurement.Offsets{End: 99, RecentAgeMs: 6 * hour, OldestAgeMs: 6 * hour}), "",
 		},
-		"the first record has it": {
-			newFixture(1, gib).with("t", topic(1, 1, 6*hour, unlimited), 3*mib, 0).
-				offsets("t", measurement.Offsets{Failure: traffic.ErrFutureTimestamp, HasFutureRecord: true}),
-			blocked,
-		},
-		"a silent broker": {
-			small().edit(func(f *fixture) { delete(f.Disks.Brokers, 1) }),
-			"Broker 1 does not report the size of its disks.",
+		"the first record has it": {future(70*mib, first), cure},
+		"in a test topic":         {future(mib, first), ""},
+		"a broker without sizes": {
+			small().edit(func(f *fixture) { delete(f.Disks.Brokers, 1) }), "The disks of broker 1 are not checked",
 		},
 		"an offline log directory": {
 			small().edit(func(f *fixture) { f.Disks.Offline = []measurement.LogDir{{Broker: 2, Path: "/b"}} }),
-			`Log directory "/b" of broker 2 is offline.`,
+			`Log directory "/b" of broker 2 is offline`,
+		},
+		"a hidden topic": {holding(30, 7).edit(func(f *fixture) { clear(f.Topics) }), "cannot describe 1 topic,"},
+		"of another team": {
+			holding(30, 7).edit(func(f *fixture) { clear(f.Topics); f.TopicPrefix = "own." }),
+			"1 topic outside topic_prefix",
 		},
 	} {
-		t.Run(name, func(t *testing.T) {
-			ledger, _ := test.cluster.plan(measured)
-			got := ledger.Problems()
-			if len(got) != min(len(test.want), 1) || !strings.Contains(strings.Join(got, ""), test.want) {
-				t.Errorf("%q, want %q", got, test.want)
-			}
-		})
-	}
-}
-
-// The fleet has every kind of cleanup, and weekends on half of its topics. Each disk averages 78 %.
-func TestProblems_StayEmptyOnASteadyFleet(t *testing.T) {
-	t.Parallel()
-	const weeks = 4
-	r := rand.New(rand.NewPCG(53, 4))
-	s := &sequence{random: r, world: &world{
-		now: weekHours, brokers: []placement.Broker{{ID: 0}, {ID: 1}, {ID: 2}},
-		sizes: make([]int64, 3), nonKafka: make([]int64, 3),
-	}}
-	for i := range 60 {
-		t := s.randomTopic(1)
-		t.workload, t.replicas = pick(r, steady, dailyCycle, nightlyBatch, weeklyCycle, weeklyCycle, weeklyCycle), 3
-		if i == 0 {
-			t.cleanup, t.segmentBytes = byPurging, 50*mib
-		}
-		s.create(t)
-		s.play(3, nil) // so that segments roll at different times
-	}
-	s.play(lookAheadHours, nil)
-
-	var sum int64
-	for future := s.forecast(); future.now < s.now+weeks*weekHours; {
-		sum += future.play(1, nil).all[0]
-	}
-	size := sum / (weeks * weekHours) * 100 / 78
-	s.sizes = []int64{size, size, size}
-
-	for check := range weeks * 7 * 4 {
-		s.play(6, nil)
-		if ledger, _ := s.report().plan(measured); len(ledger.Problems()) > 0 {
-			t.Error(fmt.Sprint("after ", check*6, " hours: ", ledger.Problems()))
+		got := test.cluster.health(measured).Problems
+		if len(got) != min(len(test.want), 1) || !strings.Contains(strings.Join(got, ""), test.want) {
+			t.Errorf("%s: %q, want %q", name, got, test.want)
 		}
 	}
 }

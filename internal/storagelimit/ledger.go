@@ -27,6 +27,7 @@ type Ledger struct {
 	needsDisks bool
 	// averageTopicBytes is what one replica of all partitions of a topic stores on average.
 	averageTopicBytes int64
+	gaps              []Gap
 
 	bookings map[string]*booking
 	pool     topicconfig.Pool[string]
@@ -80,6 +81,7 @@ func NewLedger(c *plan.Cluster, settings Settings, measurements *Measurements) *
 	for _, on := range slices.Concat(l.storage, l.replicas.all) {
 		on.baseline = on.expected.value()
 	}
+	l.gaps = l.findGaps()
 	return l
 }
 
@@ -89,7 +91,7 @@ func (l *Ledger) setConstraints(disks measurement.Disks, stored int64) {
 	l.partitions = newCount(partitionCount, s.MaxPartitions)
 	l.disks, l.replicas = newLayout(c, nil), newLayout(c, nil)
 
-	if l.projects() {
+	if l.projects() && c.Platform.HasDisks {
 		l.disks = newLogDirs(c, s, disks)
 		l.storage = slices.Clone(l.disks.all)
 	}
@@ -192,29 +194,6 @@ func (l *Ledger) GrowthOf(topic string) Growth {
 
 // Totals returns what is reserved or stored now, and what counts with the plan so far.
 func (l *Ledger) Totals() (current, expected *big.Int) { return l.current.exact(), l.expected.exact() }
-
-// BrokerSize is what a broker's disks are going to hold, on average and with every replica at its peak.
-type BrokerSize struct{ ExpectedBytes, PeakBytes int64 }
-
-// BrokerSizes returns the sizes of the brokers that report their disks, by ID.
-func (l *Ledger) BrokerSizes() map[int64]BrokerSize {
-	sizes := map[int64]BrokerSize{}
-	add := func(on *constraint, expected, peak int64) {
-		if s := sizes[on.broker]; on.kind == diskBytes && !on.isHidden {
-			sizes[on.broker] = BrokerSize{saturating.Add(s.ExpectedBytes, expected), saturating.Add(s.PeakBytes, peak)}
-		}
-	}
-
-	for _, d := range l.disks.all {
-		add(d, d.used, d.used)
-	}
-	for _, b := range l.bookings {
-		for _, own := range b.demand {
-			add(own.on, own.expected, own.peak)
-		}
-	}
-	return sizes
-}
 
 // ranked returns the bookings with a positive value, in descending order of it.
 func (l *Ledger) ranked(value func(*booking) int64) []*booking {

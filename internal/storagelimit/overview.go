@@ -16,12 +16,9 @@ type Overview struct {
 	// Budget is nil without capacity_bytes. Disks begin with the fullest.
 	Budget *Fill
 	Disks  []Fill
-	// SilentBrokers do not report their disks.
-	SilentBrokers []int64
 	// Topics are those that are new or grow, the largest first.
 	Topics []TopicGrowth
-	// HiddenTopics is the number of topics that only count with today's size, because the principal cannot see them.
-	HiddenTopics int64
+	Gaps   []Gap
 }
 
 // Fill is the budget or a disk, in bytes.
@@ -46,10 +43,7 @@ type TopicGrowth struct {
 // Overview sums up the changes that were added.
 func (l *Ledger) Overview() Overview {
 	_, status := mostCritical(slices.Concat(l.storage, l.replicas.all, []*constraint{l.partitions}))
-	o := Overview{
-		IsEnforced: l.settings.Enforced(), IsExceeded: status == exceeded, SilentBrokers: l.silentBrokers(),
-		HiddenTopics: l.hiddenTopics(func(name string) bool { return !l.cluster.IsInternal(name) }),
-	}
+	o := Overview{IsEnforced: l.settings.Enforced(), IsExceeded: status == exceeded, Gaps: l.gaps}
 	if l.budget != nil {
 		o.Budget = new(l.budget.overview(l.current.value()))
 	}
@@ -87,16 +81,4 @@ func (l *Ledger) reportedGrowth(b *booking) int64 {
 		return max(b.total.added, 1)
 	}
 	return max(b.total.added, b.deferred())
-}
-
-// silentBrokers are those whose disks would count, but that are offline or do not report them.
-func (l *Ledger) silentBrokers() []int64 {
-	if !l.needsDisks {
-		return nil
-	}
-
-	return slices.DeleteFunc(allBrokers(l.cluster), func(broker int64) bool {
-		disks := l.disks.byBroker[broker]
-		return len(disks) > 0 && !disks[0].isHidden
-	})
 }

@@ -92,6 +92,14 @@ type Settings struct {
 	MaxReplicasPerBroker int64
 }
 
+// Observing returns the settings with which the same storage is measured, and nothing is enforced.
+func (s Settings) Observing() Settings {
+	return Settings{
+		Accounting: Measured, Enforcement: Off,
+		CapacityBytes: s.CapacityBytes, LimitPercent: s.LimitPercent, DiskLimitPercent: s.DiskLimitPercent,
+	}
+}
+
 // HasCapacity reports whether capacity_bytes is set.
 func (s Settings) HasCapacity() bool {
 	return s.CapacityBytes > 0

@@ -305,9 +305,11 @@ func (s *sequence) decide(planned []*simulatedTopic) (storagelimit.Verdict, *sto
 	}
 
 	ledger, problems := f.plan(s.quota, calls...)
-	grows := func(call storagelimit.Proposal) bool { return ledger.GrowthOf(call.Topic).Disks }
-	if slices.ContainsFunc(calls, grows) {
-		problems = append(problems, storagelimit.CheckUnmeasured(ledger)...)
+	for _, gap := range ledger.Gaps() {
+		isConcerned := func(call storagelimit.Proposal) bool { return gap.Concerns(ledger.GrowthOf(call.Topic)) }
+		if slices.ContainsFunc(calls, isConcerned) {
+			problems = append(problems, gap.Warning())
+		}
 	}
 	return verdictOf(problems), ledger, problems
 }

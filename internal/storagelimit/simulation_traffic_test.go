@@ -62,37 +62,94 @@ var events = []struct {
 // file, fewer plans run on generated counts.
 func TestSimulation_HourlyTraffic(t *testing.T) {
 	t.Parallel()
-	sources, plans := generateTraffic(), 400
+	sources, plans, bounds := generateTraffic(), 400, generatedBounds
 	if file := os.Getenv("KAFKASTORAGE_TRAFFIC_FILE"); file != "" {
-		sources, plans = readTraffic(t, file), 4000
+		sources, plans, bounds = readTraffic(t, file), 4000, recordedBounds
 	}
 
 	for kind, event := range events {
-		r := rand.New(rand.NewPCG(52, 1))
-		var overfills, roomy verdictCounts
-		var unnoticed int
-		for range casesOr(t, plans) {
-			trial, isUsable := newTrafficTrial(r, sources, kind)
-			switch {
-			case !isUsable:
-			case trial.peakPercent < 75:
-				roomy[trial.verdict]++
-			case trial.peakPercent > 100:
-				overfills[trial.verdict]++
-				if trial.verdict == storagelimit.Fits && !trial.isNoticedInTime() {
-					unnoticed++
+		t.Run(event.name, func(t *testing.T) {
+			t.Parallel()
+			got := playTraffic(sources, kind, plans)
+			t.Log(got)
+
+			for name, figure := range map[string]struct{ got, most float64 }{
+				"overfills pass silently": {got.overfills.percent(storagelimit.Fits), bounds[kind].silent},
+				"overfills come without notice": {
+					percent(got.unnoticed, got.overfills.all()),
+					bounds[kind].missed,
+				},
+				"plans with room are rejected":       {got.roomy.percent(storagelimit.Rejected), bounds[kind].rejected},
+				"nights under 75 % have an alarm":    {got.roomyNights.percent(), bounds[kind].roomyAlarms},
+				"nights at 75 to 82 % have an alarm": {got.nearNights.percent(), bounds[kind].nearAlarms},
+			} {
+				if figure.got > figure.most {
+					t.Errorf("%.1f %% of the %s, more than %.1f %%", figure.got, name, figure.most)
 				}
 			}
-		}
+		})
+	}
+}
 
-		t.Logf("%-16s %4d overfills: %4.1f %% silent, %4.1f %% missed nightly too; "+
-			"%4d under 75 %%: %4.1f %% rejected, %4.1f %% warned",
-			event.name, overfills.all(), overfills.percent(storagelimit.Fits), percent(unnoticed, overfills.all()),
-			roomy.all(), roomy.percent(storagelimit.Rejected), roomy.percent(storagelimit.FitsWithWarning))
-		if overfills.percent(storagelimit.Fits) > 40 || roomy.percent(storagelimit.Rejected) > 7 {
-			t.Errorf("%s: too many overfills pass silently, or too many plans with room are rejected", event.name)
+// trafficBounds are percentages. They lie a little above the results of each event, in the order of [events].
+type trafficBounds struct{ silent, missed, rejected, roomyAlarms, nearAlarms float64 }
+
+var (
+	generatedBounds = []trafficBounds{
+		{6, 1, 1, 0.3, 1.6}, {7, 1, 1, 0.8, 8}, {12, 1, 1, 0.3, 3}, {16, 1, 1, 0.3, 2.5}, {2, 1, 2.5, 0.3, 3.5},
+	}
+	recordedBounds = []trafficBounds{
+		{20, 5, 0.5, 0.8, 3.5},
+		{24, 4, 0.5, 1.4, 9.5},
+		{33, 4.7, 0.5, 0.5, 3.7},
+		{35, 5, 0.5, 0.5, 3.7},
+		{10, 2.7, 1.8, 0.4, 2.7},
+	}
+)
+
+// trafficResult counts the trials of one event. Nights are those after plans that passed silently.
+type trafficResult struct {
+	overfills, roomy        verdictCounts
+	unnoticed               int
+	roomyNights, nearNights nights
+}
+
+type nights struct{ all, alarms int }
+
+func (n nights) percent() float64 { return percent(n.alarms, n.all) }
+
+func playTraffic(sources []trafficSource, kind, plans int) (result trafficResult) {
+	r := rand.New(rand.NewPCG(52, 1))
+	for i := range plans {
+		trial, isUsable := newTrafficTrial(r, sources, kind)
+		isSilent := trial.verdict == storagelimit.Fits
+
+		switch {
+		case !isUsable:
+		case trial.peakPercent < 75:
+			result.roomy[trial.verdict]++
+			if isSilent && i%6 == 0 { // a sample, because each takes a month of checks
+				trial.countAlarms(&result.roomyNights)
+			}
+		case trial.peakPercent < 82 && isSilent:
+			trial.countAlarms(&result.nearNights)
+		case trial.peakPercent > 100:
+			result.overfills[trial.verdict]++
+			if isSilent && !trial.isNoticedInTime() {
+				result.unnoticed++
+			}
 		}
 	}
+	return result
+}
+
+func (r trafficResult) String() string {
+	return fmt.Sprintf("%d overfills: %.1f %% silent, %.1f %% without a day's notice; "+
+		"%d under 75 %%: %.1f %% rejected, %.1f %% warned; "+
+		"alarms on %.1f %% of their nights, and %.1f %% at 75 to 82 %%",
+		r.overfills.all(), r.overfills.percent(storagelimit.Fits), percent(r.unnoticed, r.overfills.all()),
+		r.roomy.all(), r.roomy.percent(storagelimit.Rejected), r.roomy.percent(storagelimit.FitsWithWarning),
+		r.roomyNights.percent(), r.nearNights.percent())
 }
 
 // trafficSource has the hourly counts of related series.
@@ -226,9 +283,18 @@ func (t trafficTrial) isNoticedInTime() bool {
 		if isFull := w.play(24, nil).all[0] > w.sizes[0]; isFull || hasFailed {
 			return !isFull
 		}
-
-		ledger, _ := w.report().plan(measured)
-		hasFailed = len(ledger.Problems()) > 0
+		hasFailed = w.hasAlarm()
 	}
 	return false
 }
+
+func (t trafficTrial) countAlarms(n *nights) {
+	for range futureHours/24 - 1 {
+		t.after.play(24, nil)
+		if n.all++; t.after.hasAlarm() {
+			n.alarms++
+		}
+	}
+}
+
+func (w *world) hasAlarm() bool { return len(w.report().health(measured).Problems) > 0 }

@@ -63,15 +63,13 @@ func (a *answers) offsets() measurement.Offsets {
 		err = a.start.Err // otherwise the log starts at its oldest record
 	}
 
-	hasFutureRecord := slices.ContainsFunc([]Answer{a.oldest, a.recent, a.latestSearch(), a.newest}, Answer.isAhead) ||
-		a.lastHour != nil && a.lastHour.isAhead()
 	if err != nil {
-		return measurement.Offsets{Failure: err, HasFutureRecord: hasFutureRecord}
+		return measurement.Offsets{Failure: err, Future: a.future()}
 	}
 
 	p := a.bounds(first)
-	p.HasFutureRecord, p.HasPaused = hasFutureRecord, a.hasPaused()
-	if a.oldest.IsFound {
+	p.Future, p.HasPaused = a.future(), a.hasPaused()
+	if a.oldest.IsFound && a.oldest.Offset >= a.localStart.Offset {
 		p.OldestAgeMs = a.oldest.AgeMs
 	}
 	if len(a.days) == daysPerWeek-1 && a.latestSearch().isTrusted() {
@@ -118,6 +116,16 @@ func (a *answers) countDays(p measurement.Offsets) []int64 {
 		days, dayEnd = append(days, dayEnd-dayStart), dayStart
 	}
 	return append(days, dayEnd-p.Recent)
+}
+
+// future returns a record that is dated ahead. Once a search has found one, it settles all later searches.
+func (a *answers) future() *measurement.FutureRecord {
+	for _, found := range []*Answer{a.previous, &a.newest} {
+		if found != nil && found.isAhead() {
+			return &measurement.FutureRecord{Offset: found.Offset, AheadMs: -found.AgeMs}
+		}
+	}
+	return nil
 }
 
 // hasPaused is false if that is unknown.

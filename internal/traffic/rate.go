@@ -12,7 +12,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// A partition's traffic has risen if each of its last two days exceeds risePercent of its average.
+// Traffic has risen if it exceeds risePercent of what is usual.
 const risePercent = 150
 
 // Rate is how fast a partition is written, in bytes per day.
@@ -57,7 +57,9 @@ const (
 // Estimate is the rate of one partition.
 type Estimate struct {
 	Rate
-	Basis Basis
+	// Current is how fast it is written now. Only the nightly check uses it, because it follows every burst.
+	Current int64
+	Basis   Basis
 }
 
 // Estimates are the rates of all partitions of a topic.
@@ -95,15 +97,17 @@ func (l Log) estimate(id int, average int64, days []int64, keepsAWeek bool) Esti
 
 	switch {
 	case len(days) > 0:
-		return Estimate{rateOfDays(days, average, keepsAWeek, !p.HasPaused), Days}
+		return estimateOfDays(days, average, keepsAWeek, !p.HasPaused)
 	case spanOf(p) >= units.DayMs, l.isAtRetention(id):
-		return Estimate{Rate{average, average}, Average}
+		return Estimate{Rate{average, average}, average, Average}
 	case hasLostRecords && !l.Bounds.Expires():
 		return Estimate{Basis: Purged}
-	case hasLostRecords && !p.HasPaused:
-		return Estimate{Rate{average, average}, Refilling}
+	case p.HasPaused:
+		return Estimate{Rate{0, average}, 0, Young}
+	case hasLostRecords:
+		return Estimate{Rate{average, average}, average, Refilling}
 	}
-	return Estimate{Rate{0, average}, Young}
+	return Estimate{Rate{0, average}, average, Young}
 }
 
 // wholeDays returns the records of those days that a partition's log covers.
@@ -147,25 +151,34 @@ func dailyBytes(p measurement.Offsets, m meter, average int64, shape []int64) (d
 	return days
 }
 
-// rateOfDays expects the median day, which neither a weekend nor a bulk load moves. days begins with the latest.
-func rateOfDays(days []int64, average int64, keepsAWeek, isWritten bool) Rate {
-	r := Rate{Expected: median(days), High: max(slices.Max(days), average)}
+// estimateOfDays expects the median day, which neither a weekend nor a bulk load moves. days begins with the latest.
+func estimateOfDays(days []int64, average int64, keepsAWeek, isWritten bool) Estimate {
+	e := Estimate{Rate: Rate{Expected: median(days), High: max(slices.Max(days), average)}, Basis: Days}
 
 	// A record that was dated some days ahead makes those days look empty, even after its time has come.
 	if isWritten && slices.Contains(days, 0) {
-		r.Expected = max(r.Expected, average)
+		e.Expected = max(e.Expected, average)
 	}
 	if keepsAWeek { // such a log always holds the quiet days too
-		r.Expected = min(r.Expected, average)
+		e.Expected = min(e.Expected, average)
+	}
+	if lately := slices.Min(days[:min(2, len(days))]); len(days) > 1 && hasRisen(lately, average) {
+		e.Expected = lately
 	}
 
-	if lately := slices.Min(days[:min(2, len(days))]); len(days) > 1 && hasRisen(lately, average) {
-		r.Expected = lately
+	e.Current = e.Expected
+	if hasRisen(days[0], median(days)) || hasDoubled(days) {
+		e.Current = max(e.Current, days[0])
 	}
-	return r
+	return e
 }
 
 func hasRisen(now, usual int64) bool { return now > saturating.MulDiv(usual, risePercent, 100) }
+
+// hasDoubled reports whether a rise has lasted for so long that it is the median. No weekend halves three whole days.
+func hasDoubled(days []int64) bool {
+	return len(days) == daysPerWeek && slices.Min(days[:3])/2 > slices.Max(days[4:])
+}
 
 func median(days []int64) int64 { return slices.Sorted(slices.Values(days))[(len(days)-1)/2] }
 
@@ -173,12 +186,13 @@ func median(days []int64) int64 { return slices.Sorted(slices.Values(days))[(len
 // least as much. A few stray records must not decide for a whole topic.
 func (l Log) inferFromSiblings(all Estimates) {
 	var known Rate
-	var knownBytes, unknownBytes, siblings int64
+	var current, knownBytes, unknownBytes, siblings int64
 	for id, e := range all {
 		if e.Basis == Unknown {
 			unknownBytes += l.sizeOf(id)
 		} else {
-			known, knownBytes, siblings = known.Plus(e.Rate), knownBytes+l.sizeOf(id), siblings+1
+			known, current = known.Plus(e.Rate), saturating.Add(current, e.Current)
+			knownBytes, siblings = knownBytes+l.sizeOf(id), siblings+1
 		}
 	}
 	if known.High == 0 || knownBytes == 0 || knownBytes < unknownBytes {
@@ -191,7 +205,7 @@ func (l Log) inferFromSiblings(all Estimates) {
 			bytes = knownBytes / siblings
 		}
 		if e.Basis == Unknown {
-			all[id] = Estimate{known.scaled(bytes, knownBytes), Siblings}
+			all[id] = Estimate{known.scaled(bytes, knownBytes), saturating.MulDiv(current, bytes, knownBytes), Siblings}
 		}
 	}
 }

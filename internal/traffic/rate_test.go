@@ -115,3 +115,27 @@ func TestRates_OfATieredTopicFollowItsLargestPartition(t *testing.T) {
 		t.Errorf("%d searches", c.searches["t0"])
 	}
 }
+
+func TestRates_CurrentOneFollowsARise(t *testing.T) {
+	t.Parallel()
+	sixHours := daily(240)[180:]
+	for name, test := range map[string]struct {
+		records ages
+		want    int64
+	}{
+		"steady":                {daily(70, 70, 70, 70, 70, 70, 70), 70},
+		"after a weekend":       {daily(70, 7, 7, 70, 70, 70, 70), 52},
+		"before one":            {daily(70, 70, 70, 70, 42, 7, 42), 53},
+		"a rise of a day":       {daily(31, 20, 20, 20, 20, 20, 20), 31},
+		"too small":             {daily(30, 20, 20, 20, 20, 20, 20), 20},
+		"a rise of four days":   {daily(70, 70, 70, 70, 21, 21, 21), 70},
+		"it ended a day ago":    {daily(20, 90, 20, 20, 20, 20, 20), 20},
+		"a new topic":           {sixHours, 240},
+		"a load that has ended": {sixHours[:40], 0},
+	} {
+		log := (&cluster{partitions: []ages{test.records}}).log()
+		if got := log.Rates(log.Bounds.RetentionMs)[0].Current; got != test.want {
+			t.Errorf("%s: %d, want %d", name, got, test.want)
+		}
+	}
+}

@@ -11,25 +11,46 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// WhyNotDeleting returns the likely cause if a partition stores more than twice what its retention explains, or "".
-func (l Log) WhyNotDeleting() string {
-	if l.Bounds.CompactsOnly {
-		return ""
-	}
+// Stall is the likely reason why a partition stores more than twice what its retention explains.
+type Stall int
 
-	rates := l.Rates(l.Bounds.RetentionMs)
-	for id := range min(len(l.Offsets), len(rates)) {
-		switch {
-		case l.isBlockedByFuture(id):
-			return "A record with a timestamp in the future keeps Kafka from deleting it."
-		case !l.isBeyondSizeLimit(id, rates[id].High) && !l.hasExpiredSegments(id):
-		case l.Bounds.Rules.Tiered:
-			return "Check whether the brokers still copy its segments to the remote tier."
-		default:
-			return "Check the brokers' logs for the reason why its segments are not deleted."
+// The stalls.
+const (
+	NoStall Stall = iota
+	// FutureRecord is a timestamp that lies ahead. A segment expires with its newest record, and Kafka deletes none of
+	// the segments after one that has not expired.
+	FutureRecord
+	// NotCopied is a tiered partition, whose segments are only deleted once they are in the remote tier.
+	NotCopied
+	// NotDeleted has no known reason.
+	NotDeleted
+)
+
+// Stall returns the stall of the first partition that has one.
+func (l Log) Stall() Stall {
+	for id, rate := range l.Rates(l.Bounds.RetentionMs) {
+		if stall := l.stallOf(id, rate); stall != NoStall {
+			return stall
 		}
 	}
-	return ""
+	return NoStall
+}
+
+func (l Log) stallOf(id int, rate Estimate) Stall {
+	if l.Bounds.CompactsOnly {
+		return NoStall
+	}
+
+	isOverdue := l.hasExpiredRecords(id) || l.hasExpiredLongAgo(id)
+	switch {
+	case l.partition(id).Future != nil && (isOverdue || l.isHeldByFuture(id)):
+		return FutureRecord
+	case !isOverdue && !l.isBeyondSizeLimit(id, rate.High):
+		return NoStall
+	case l.Bounds.Rules.Tiered:
+		return NotCopied
+	}
+	return NotDeleted
 }
 
 // isBeyondSizeLimit allows for what producers write between two retention checks.
@@ -38,36 +59,49 @@ func (l Log) isBeyondSizeLimit(id int, bytesPerDay int64) bool {
 	return l.Bounds.HasSizeLimit() && l.sizeOf(id)/2 > allowed
 }
 
-// hasExpiredSegments reports whether more than two segments of records are older than the retention. Only the oldest
-// segment can hold such records. Ages are known in whole days, up to a week, and some services only delete once a day.
-func (l Log) hasExpiredSegments(id int) bool {
-	p := l.Offsets[id]
+// hasExpiredRecords reports whether the records that are older than the retention outweigh the others by two segments.
+// Only the oldest segment can hold such records. Ages are known in whole days, up to a week.
+func (l Log) hasExpiredRecords(id int) bool {
+	p := l.partition(id)
 	retentionMs, expires := l.Bounds.RetentionMs.Bounded()
-	days := retentionMs/units.DayMs + 2
-	if !expires || days > 7 || l.Bounds.Compacts {
+	if !expires || retentionMs > units.WeekMs || l.Bounds.Compacts {
 		return false
 	}
 
-	firstUnexpired := p.Recent
-	if p.Days != nil {
-		firstUnexpired = p.End
-		for _, records := range p.Days[:days] {
-			firstUnexpired -= records
+	days := (retentionMs + units.DayMs - 1) / units.DayMs
+	if l.Bounds.Cleanup.DailyBelowPercent > 0 {
+		days++
+	}
+
+	unexpired := p.End - p.Recent
+	if p.Days != nil && days < daysPerWeek {
+		unexpired = 0
+		for _, records := range p.Days[:max(days, 1)] {
+			unexpired += records
 		}
 	}
 
-	expired := max(0, firstUnexpired-p.LocalStart)
-	bytes := saturating.MulDiv(l.sizeOf(id), expired, max(p.End-p.LocalStart, 1))
-	return bytes/2 > l.Bounds.Rules.SegmentBytes
+	local := p.End - p.LocalStart
+	excess := saturating.MulDiv(l.sizeOf(id), max(0, local-2*unexpired), max(local, 1))
+	return days <= daysPerWeek && excess/2 > l.Bounds.Rules.SegmentBytes
 }
 
-// isBlockedByFuture reports whether a partition has outlived its retention because of one timestamp. A segment expires
-// with its newest record, and Kafka deletes none of the segments after one that has not expired.
-func (l Log) isBlockedByFuture(id int) bool {
-	p := l.Offsets[id]
-	beginsInFuture := errors.Is(p.Failure, ErrFutureTimestamp)
-	isOverdue := retention.AtMost(max(p.OldestAgeMs, spanOf(p)) / 2).Exceeds(l.Bounds.RetentionMs)
+// hasExpiredLongAgo reports whether the first record has outlived its segment by twice the retention. That segment may
+// have had the default segment.ms of a week.
+func (l Log) hasExpiredLongAgo(id int) bool {
+	if l.Bounds.Compacts || l.Bounds.Cleanup.KeepsActiveSegment {
+		return false
+	}
 
-	return p.HasFutureRecord && l.sizeOf(id) > l.Bounds.Rules.SegmentBytes &&
-		(isOverdue || beginsInFuture && l.Bounds.Expires())
+	sinceRoll := l.OldestAgeMs(id) - max(l.Bounds.Rules.SegmentMs, units.WeekMs) - units.DayMs
+	return sinceRoll > 0 && retention.AtMost(sinceRoll/2).Exceeds(l.Bounds.RetentionMs)
+}
+
+// isHeldByFuture reports whether a record that is dated days ahead is the first, or follows some that have long
+// expired. Kafka rolls a segment for such a record, so it usually is the first once the earlier ones are deleted.
+func (l Log) isHeldByFuture(id int) bool {
+	p := l.partition(id)
+	followsExpired := retention.AtMost(max(p.OldestAgeMs, 0) / 2).Exceeds(l.Bounds.RetentionMs)
+	return l.Bounds.Expires() && p.Future.AheadMs > units.DayMs &&
+		(errors.Is(p.Failure, ErrFutureTimestamp) || followsExpired)
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
@@ -18,8 +19,8 @@ type Usage struct {
 	DiskBytes, RemoteBytes *int64
 	// BytesPerSecond is what producers write, without replication.
 	BytesPerSecond *int64
-	// SettlesAtBytes is what DiskBytes becomes at this rate. It is also nil if nothing limits it, or if
-	// retention has stopped deleting.
+	// SettlesAtBytes is what DiskBytes becomes at this rate. It is also nil if nothing limits it. If retention
+	// has stopped deleting, it is the size in a year.
 	SettlesAtBytes *int64
 }
 
@@ -57,7 +58,10 @@ func UsageOf(c *plan.Cluster, name string, stored measurement.Stored, offsets []
 	}
 
 	usage.BytesPerSecond = new(saturating.Add(bytesPerDay, units.SecondsPerDay-1) / units.SecondsPerDay)
-	if settles && log.WhyNotDeleting() == "" {
+	if log.Stall() != NoStall {
+		settled = saturating.Add(stored.ReplicaBytes, saturating.MulDiv(bytesPerDay, retention.HorizonMs, units.DayMs))
+	}
+	if settles {
 		usage.SettlesAtBytes = new(saturating.Mul(settled, log.Bounds.Replicas))
 	}
 	return usage

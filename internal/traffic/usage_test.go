@@ -50,7 +50,7 @@ func TestUsage(t *testing.T) {
 		"far beyond its size limit": {
 			sized,
 			offsets{{Recent: 250, RecentAgeMs: week, End: 750}, {Recent: 250, RecentAgeMs: 9 * week, End: 250}},
-			0, 500, unknown,
+			0, 500, 3 * (stored + 500*365*86_400),
 		},
 		"one partition idle": {
 			keep("82800000"),
@@ -107,7 +107,8 @@ func TestUsage(t *testing.T) {
 			sizes[int32(id)] = stored / int64(len(tt.offsets))
 		}
 
-		got := traffic.UsageOf(&cluster, "t", measurement.Stored{Bytes: 3 * stored, Partitions: sizes}, tt.offsets)
+		got := traffic.UsageOf(&cluster, "t",
+			measurement.Stored{Bytes: 3 * stored, ReplicaBytes: stored, Partitions: sizes}, tt.offsets)
 		known := func(n int64) *int64 {
 			if n == unknown {
 				return nil

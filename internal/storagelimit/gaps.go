@@ -1,0 +1,238 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
+)
+
+// GapKind is a way in which storage can be missing from a ledger.
+type GapKind int
+
+// The kinds of gaps.
+const (
+	OfflineDirs GapKind = iota
+	UnresponsiveBrokers
+	// UnknownDiskSizes are those of brokers that respond without them, or that have nothing to report.
+	UnknownDiskSizes
+	UnmeasuredTopics
+	// HiddenTopics count towards the budget, and HiddenOthers only on the disks.
+	HiddenTopics
+	HiddenOthers
+)
+
+// Gap is something that a ledger cannot see. Plans, reports and the nightly check all read [Ledger.Gaps].
+type Gap struct {
+	Kind GapKind
+	// Title is that of its warning. It is empty if the author of a plan could do nothing about it.
+	Title string
+	// What is one sentence, and Fix says how to close the gap.
+	What, Fix string
+}
+
+// Warning returns the gap as a diagnostic.
+func (g Gap) Warning() problem.Problem {
+	return problem.Warnf("", g.Title, "%s\n%s", g.What, g.Fix).Shared()
+}
+
+// Concerns reports whether a change with some growth warns about the gap.
+func (g Gap) Concerns(growth Growth) bool {
+	draws := growth.Budget || growth.Disks
+	switch g.Kind {
+	case OfflineDirs, UnresponsiveBrokers:
+		return draws || growth.Asked || growth.Rate
+	case UnmeasuredTopics:
+		return draws
+	case HiddenTopics: // they only matter if more than an estimate is compared with the limit
+		return draws && !growth.Estimated
+	default:
+		return false
+	}
+}
+
+// Gaps returns what the ledger cannot see. They do not depend on the plan.
+func (l *Ledger) Gaps() []Gap { return l.gaps }
+
+func (l *Ledger) findGaps() []Gap {
+	if l.measurements == nil {
+		return l.unknownSizes(nil)
+	}
+
+	disks := l.measurements.Disks
+	isOther := func(name string) bool { return !l.cluster.Counts(name) && !l.cluster.IsInternal(name) }
+	return slices.Concat(
+		OfflineGaps(disks), unresponsive(disks), l.unknownSizes(disks.Unresponsive), l.unmeasured(),
+		l.hidden(Gap{Kind: HiddenTopics, Title: titleHidden}, l.cluster.TopicPrefix, l.cluster.Counts),
+		l.hidden(Gap{Kind: HiddenOthers}, "", isOther),
+	)
+}
+
+const (
+	titleOffline      = "Log directory is offline"
+	titleUnresponsive = "Some brokers do not respond"
+	titleUnmeasured   = "Write rates cannot be measured"
+	titleHidden       = "Growth of other topics is not counted"
+)
+
+// OfflineGaps names the log directories that have failed.
+func OfflineGaps(disks measurement.Disks) []Gap {
+	if len(disks.Offline) == 0 {
+		return nil
+	}
+
+	first := disks.Offline[0]
+	return []Gap{{
+		Kind: OfflineDirs, Title: titleOffline,
+		What: fmt.Sprintf("Log directory %q of broker %d%s is offline, so its size and data are not counted.",
+			first.Path, first.Broker, andMore(len(disks.Offline)-1)),
+		Fix: "It may be full: free or replace the volume, and restart the broker.",
+	}}
+}
+
+func unresponsive(disks measurement.Disks) []Gap {
+	if len(disks.Unresponsive) == 0 {
+		return nil
+	}
+	return []Gap{{
+		Kind: UnresponsiveBrokers, Title: titleUnresponsive,
+		What: fmt.Sprintf("The disks of %s are not checked, because there is no response.",
+			nameBrokers(disks.Unresponsive)),
+		Fix: "Plan again when all brokers are back.",
+	}}
+}
+
+// unknownSizes names the brokers whose disks would count, but have no size, except for those that are named already.
+func (l *Ledger) unknownSizes(named []int64) []Gap {
+	if !l.needsDisks {
+		return nil
+	}
+
+	brokers := slices.DeleteFunc(allBrokers(l.cluster), func(broker int64) bool {
+		disks := l.disks.byBroker[broker]
+		return slices.Contains(named, broker) || len(disks) > 0 && !disks[0].isHidden
+	})
+	if len(brokers) == 0 {
+		return nil
+	}
+	return []Gap{{
+		Kind: UnknownDiskSizes,
+		What: fmt.Sprintf("The disks of %s are not checked, because their size is not reported.", nameBrokers(brokers)),
+		Fix:  "Before Kafka 3.3, set capacity_bytes in storage_quota to the size of all disks.",
+	}}
+}
+
+// unmeasured names the topics whose size the ledger projects, but whose rate is lost to bad evidence.
+func (l *Ledger) unmeasured() (gaps []Gap) {
+	var unread, misdated []*topic
+	for _, b := range l.ranked(func(b *booking) int64 { return b.topic.Stored.Bytes }) {
+		switch t := b.topic; {
+		case b.reserved > 0 || !t.isUnmeasured():
+		case !errors.Is(t.Failure(), traffic.ErrFutureTimestamp):
+			unread = append(unread, t)
+		case l.isSignificant(t):
+			misdated = append(misdated, t)
+		}
+	}
+
+	if unread != nil {
+		gaps = append(gaps, UnreadGap(unread[0].name, len(unread)-1, unread[0].Failure()))
+	}
+	if misdated != nil {
+		gaps = append(gaps, Gap{
+			Kind: UnmeasuredTopics, Title: titleUnmeasured,
+			What: fmt.Sprintf("The growth of topic %q%s is unknown, because its first record is dated in the future.",
+				misdated[0].name, andMore(len(misdated)-1)),
+			Fix: howToEndHold,
+		})
+	}
+	return gaps
+}
+
+const howToEndHold = "Kafka keeps such a record and all later ones until its time has come. A size limit " +
+	"(retention.bytes) ends that, and deletes the oldest records."
+
+// isUnmeasured reports whether a topic would have a rate if its offsets could be trusted.
+func (t *topic) isUnmeasured() bool {
+	return t.exists && !t.Bounds.Compacts && t.Failure() != nil && !t.Rates(t.Bounds.RetentionMs).AreKnown()
+}
+
+// isSignificant reports whether a topic stores a thousandth of a disk or of the budget. A wrong timestamp can last for
+// years, so a test topic that has one must not be named in every run.
+func (l *Ledger) isSignificant(t *topic) bool {
+	return slices.ContainsFunc(l.storage, func(on *constraint) bool { return t.Stored.ReplicaBytes >= on.size/1000 })
+}
+
+// UnreadGap is about a topic, and some others, whose offsets could not be read.
+func UnreadGap(topic string, others int, cause error) Gap {
+	return Gap{
+		Kind: UnmeasuredTopics, Title: titleUnmeasured,
+		What: fmt.Sprintf("The growth of topic %q%s is unknown, because reading offsets failed: %s",
+			topic, andMore(others), problem.Sentence(cause)),
+		Fix: "Check the brokers' logs. If they are only slow, raise request_timeout.",
+	}
+}
+
+// hidden completes a gap for those of the matching topics that have data, but that the principal may not describe.
+func (l *Ledger) hidden(gap Gap, prefix string, matches func(name string) bool) []Gap {
+	var topics, bytes int64
+	for name, b := range l.bookings {
+		if !b.topic.exists && b.topic.Stored.Bytes > 0 && matches(name) {
+			topics, bytes = topics+1, bytes+b.topic.Stored.Bytes
+		}
+	}
+	if topics == 0 {
+		return nil
+	}
+
+	which := units.Count(topics, "topic")
+	if gap.Kind == HiddenOthers {
+		which += " outside topic_prefix"
+	}
+	gap.What = fmt.Sprintf("The provider cannot describe %s, so only the current size of %s is counted.",
+		which, readable(bytes))
+	gap.Fix = l.cluster.Principal.Grant(prefix+"*", "Describe", "DescribeConfigs")
+	return []Gap{gap}
+}
+
+func andMore(count int) string {
+	if count == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" (and %d more)", count)
+}
+
+// nameBrokers returns "broker 1" or "brokers 1, 2 and 3".
+func nameBrokers(ids []int64) string {
+	if len(ids) == 1 {
+		return fmt.Sprint("broker ", ids[0])
+	}
+
+	var numbers []string
+	for _, id := range ids {
+		numbers = append(numbers, fmt.Sprint(id))
+	}
+	return "brokers " + enumerate(numbers)
+}
+
+// enumerate joins the first few items with commas and "and".
+func enumerate(items []string) string {
+	const shown = 6
+	if more := len(items) - shown + 1; more > 1 {
+		items = append(items[:shown-1:shown-1], fmt.Sprint(more, " more"))
+	}
+
+	last := len(items) - 1
+	if last == 0 {
+		return items[0]
+	}
+	return strings.Join(items[:last], ", ") + " and " + items[last]
+}

@@ -1,0 +1,121 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit
+
+import (
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
+)
+
+// outlookHours are the times at which the future is looked at: each of the first hours, and then in steps of 2 %.
+var outlookHours = func() (hours []int64) {
+	for hour := int64(1); hour <= retention.HorizonMs/units.HourMs; hour += max(1, hour/50) {
+		hours = append(hours, hour)
+	}
+	return hours
+}()
+
+// course is what becomes of a disk or the budget if all topics keep their current rates.
+type course struct {
+	on *constraint
+	// growth is relative to today, at each of [outlookHours].
+	growth []int64
+}
+
+// hoursLeft returns the whole hours until the limit is exceeded, or false if that takes more than a year.
+func (c *course) hoursLeft() (int64, bool) {
+	if c.on.used > c.on.limit {
+		return 0, true
+	}
+
+	for i, bytes := range c.growth {
+		if bytes > c.on.limit-c.on.used {
+			return outlookHours[i], true
+		}
+	}
+	return 0, false
+}
+
+// courses follows every replica for a year. A compacted or hidden topic keeps its size.
+func (l *Ledger) courses() []*course {
+	var all []*course
+	byConstraint := map[*constraint]*course{}
+	for _, on := range l.storage {
+		if !on.isHidden {
+			byConstraint[on] = &course{on, make([]int64, len(outlookHours))}
+			all = append(all, byConstraint[on])
+		}
+	}
+
+	growth := make([]int64, len(outlookHours))
+	l.eachPartition(func(p livePartition) {
+		for i, hour := range outlookHours {
+			growth[i] = p.growthBy(hour)
+		}
+		for _, on := range p.places {
+			if c := byConstraint[on]; c != nil {
+				for i, bytes := range growth {
+					c.growth[i] += bytes
+				}
+			}
+		}
+	})
+	return all
+}
+
+// livePartition is a partition that has an outlook.
+type livePartition struct {
+	topic   *topic
+	id      int32
+	rate    traffic.Estimate
+	outlook *retention.Outlook
+	// places has a constraint once for each replica that it counts.
+	places []*constraint
+}
+
+// growthBy is capped, so that no sum of replicas overflows.
+func (p livePartition) growthBy(hours int64) int64 {
+	const most = 1 << 46 // 64 TiB
+	return min(p.outlook.GrowthBy(hours*units.HourMs), most)
+}
+
+func (l *Ledger) eachPartition(visit func(livePartition)) {
+	for _, b := range l.bookings {
+		t := b.topic
+		rates := t.Rates(t.Bounds.RetentionMs)
+		for id, outlook := range t.Outlooks(rates) {
+			if outlook != nil && id < len(t.state.Assignments) {
+				visit(livePartition{t, int32(id), rates[id], outlook, l.placesOf(t, int32(id))})
+			}
+		}
+	}
+}
+
+func (l *Ledger) placesOf(t *topic, id int32) (places []*constraint) {
+	for _, broker := range t.state.Assignments[id].Replicas {
+		if disk := l.disks.find(broker, measurement.Partition{Topic: t.name, ID: id}); disk != nil {
+			places = append(places, disk)
+		}
+		if l.budget != nil && l.covers(t.name) {
+			places = append(places, l.budget)
+		}
+	}
+	return places
+}
+
+// lastingGrowth is what a replica adds until it has settled at its current rate, or within a year. It omits the
+// segment that fills and is deleted again.
+func (p livePartition) lastingGrowth() int64 {
+	if p.outlook.IsHeld() {
+		return saturating.MulDiv(p.rate.Current, retention.HorizonMs, units.DayMs)
+	}
+
+	stored := p.topic.Stored.Partitions[p.id]
+	size := p.topic.Bounds.Project(retention.Log{BytesPerDay: p.rate.Current, StoredBytes: stored})
+	halfSegment := size.Peak - size.Average
+	return max(0, size.Average-halfSegment-stored)
+}
