@@ -126,19 +126,23 @@ func describeEstimates(l *Ledger) string {
 		readable(estimated[0].total.added), units.Count(int64(len(estimated)), "topic"), topicconfig.Throughput)
 }
 
-// figures shows what an expected size consists of. Terraform does not wrap indented lines.
+// figures shows what an expected size consists of.
 func figures(on *constraint) string {
-	name := fmt.Sprintf("%s (%s)", on, readable(on.size))
-	if on.path != "" {
-		name = fmt.Sprintf("broker %d (%s)", on.broker, readable(on.size))
-	}
+	return on.figure(on.label(), "used now", on.used) + "\n" +
+		on.figure("", "existing topics will add", max(0, on.withoutPlan()-on.used)) + "\n" +
+		on.figure("", "this plan adds so far", on.added.value())
+}
 
-	row := func(first, label string, bytes int64) string {
-		return fmt.Sprintf("  %-*s   %-24s %10s", len(name), first, label, readable(bytes))
+// figure is one row of the figures. Terraform does not wrap indented lines.
+func (c *constraint) figure(first, name string, bytes int64) string {
+	return fmt.Sprintf("  %-*s   %-24s %10s", len(c.label()), first, name, readable(bytes))
+}
+
+func (c *constraint) label() string {
+	if c.path != "" {
+		return fmt.Sprintf("broker %d (%s)", c.broker, readable(c.size))
 	}
-	return row(name, "used now", on.used) + "\n" +
-		row("", "existing topics will add", max(0, on.withoutPlan()-on.used)) + "\n" +
-		row("", "this plan adds so far", on.added.value())
+	return fmt.Sprintf("%s (%s)", c, readable(c.size))
 }
 
 // withoutPlan is the expected size without what the plan asks for.
@@ -168,7 +172,7 @@ func describeWorstCase(l *Ledger, on *constraint, caller *booking) string {
 	if options := (search{ledger: l, booking: b}).options(); options != "" {
 		text += options + "\n"
 	}
-	return text + "\n" + figures(on)
+	return text + "\n" + figures(on) + "\n" + on.figure("", "the worst case adds", on.worst.value()-on.expected.value())
 }
 
 // uncertainty is how far the worst case exceeds the expected size.

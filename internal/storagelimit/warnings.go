@@ -29,7 +29,7 @@ func (c Checker) warnings(b *booking) []problem.Problem {
 
 // warnOnce returns a warning about the plan's sum on a constraint. Strict enforcement makes it an error, which every
 // further topic on that constraint gets too, in brief.
-func (c Checker) warnOnce(title string, own load, describe func() string) []problem.Problem {
+func (c Checker) warnOnce(title string, b *booking, on *constraint, describe func() string) []problem.Problem {
 	found := problem.Problem{Severity: problem.Warning, Title: title}.Shared()
 	if c.isStrict() {
 		found.Severity = problem.Error
@@ -39,9 +39,11 @@ func (c Checker) warnOnce(title string, own load, describe func() string) []prob
 		found.Detail = describe()
 		return withFooter(found, howToRelax)
 	}
-	if own.reason == unchanged {
+	if b.demand.on(on).reason == unchanged {
 		return nil
 	}
+
+	found.Brief = fmt.Sprintf("Topic %q also adds to %s. "+problem.SeeOtherError, b.topic.name, on)
 	return []problem.Problem{found}
 }
 
@@ -52,14 +54,14 @@ func (c Checker) warnStorage(on *constraint, status status, b *booking) []proble
 
 	switch status {
 	case declaredAboveLimit:
-		return c.warnOnce(titleStorage, b.demand.on(on),
+		return c.warnOnce(titleStorage, b, on,
 			func() string { return describeExcess(l, on, growsFor(declared)) })
 	case smallAboveLimit:
-		return c.warnOnce("Storage is above the limit", b.demand.on(on), func() string {
+		return c.warnOnce("Storage is above the limit", b, on, func() string {
 			return describeSmallPlan(l, on, growsFor(changed))
 		})
 	case mayRunOut:
-		return c.warnOnce("Storage may run out", b.demand.on(on), func() string { return describeWorstCase(l, on, b) })
+		return c.warnOnce("Storage may run out", b, on, func() string { return describeWorstCase(l, on, b) })
 	default:
 		return nil
 	}
@@ -71,7 +73,7 @@ func (c Checker) warnReplicaPlacement(b *booking) []problem.Problem {
 		return nil
 	}
 
-	return c.warnOnce("Broker may exceed the partition limit", b.demand.on(on), func() string {
+	return c.warnOnce("Broker may exceed the partition limit", b, on, func() string {
 		return fmt.Sprintf("Kafka places the replicas of topic %q regardless of their number, so %s may have %s, "+
 			"although max_replicas_per_broker is %s.\nUse fewer partitions, or reassign them after the apply.",
 			b.topic.name, on, on.format(on.worst.value()), on.format(on.limit))
