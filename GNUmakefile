@@ -48,7 +48,7 @@ fmt:
 lint:
 	$(TOOL) golangci-lint run
 	go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 -shellcheck= -pyflakes= \
-		.github/workflows/*.yml examples/fleet/.github/workflows/*.yml
+		.github/workflows/*.yml examples/workflows/*.yml examples/fleet/.github/workflows/*.yml
 
 generate:
 	.ci/terraform any $(TOOL) tfplugindocs generate --provider-name kafkastorage

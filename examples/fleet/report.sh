@@ -11,9 +11,15 @@ cat "$errors" >&2
 {
   printf '\n## `%s`\n' "${TF_WORKSPACE//\`/}"
   if [ "$code" != 2 ]; then
-    # Terraform has errors of its own, as for an invalid entry. Indented lines are plain text in Markdown.
-    printf '\n**terraform plan fails:**\n\n'
-    tr '\r' '\n' <"$errors" | sed 's/^/    /'
+    # Terraform has errors of its own, as for an invalid entry. Those that name a resource are in the provider's section.
+    # Indented lines are plain text in Markdown.
+    printf '\n**terraform plan fails.**\n\n'
+    tr '\r' '\n' <"$errors" | awk -v reported="$(grep -c '^    Error: ' "$section")" '
+      function finish() { if (!skip) printf "%s", text; text = ""; skip = 0 }
+      /^Error: / { finish() }
+      /^  with .*kafkastorage/ { skip = reported + 0 }
+      { text = text "    " $0 "\n" }
+      END { finish() }'
   fi
   cat "$section"
 } | sed '/^ *allow_data_loss = /s/ = /: /g' >>report.md # as the teams' files write it

@@ -186,5 +186,5 @@ func projectOnApsaraMQ(topic plan.State, bytesPerSecond, limitPercent int64) int
 	)
 
 	ledger.Add(storagelimit.Proposal{Topic: "t", States: []plan.State{topic}, DeclaredRate: bytesPerSecond})
-	return ledger.Overview().Disks[0].WithPlan
+	return ledger.Overview().Fills[0].WithPlan
 }

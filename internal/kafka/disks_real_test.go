@@ -134,7 +134,7 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 			}
 		}
 
-		review := storagelimit.NewReview(ledger, nil)
+		review := storagelimit.NewReview(ledger, nil, false)
 		expected := sizeOf(change.before) + review.Peak.Int64() - review.Live.Int64()
 		t.Logf("| %s -> %s | %s | %s | %d | %d | %d |",
 			change.before, change.after, got, why, sizeOf(change.before), expected, sizeOf(change.after))

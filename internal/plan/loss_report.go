@@ -36,6 +36,31 @@ func (l Loss) AffectsRecords(e Evidence) bool {
 	return !stored.isEmpty() && (l.deletesTopic || len(l.effects(lost)) > 0)
 }
 
+// Toll is what a loss deletes today. The zero Toll is nothing.
+type Toll struct {
+	// IsPossible is set unless the topic is known to have no record that is deleted.
+	IsPossible bool
+	// Bytes, of one copy, and Records are upper bounds. Each is 0 if it is unknown.
+	Bytes, Records int64
+}
+
+// Toll measures the loss.
+func (l Loss) Toll(e Evidence) Toll {
+	stored, lost := l.measure(e.Stored, e.Offsets)
+	if l.deletesTopic {
+		lost = stored
+	}
+
+	toll := Toll{IsPossible: l.AffectsRecords(e)}
+	if isAmount := !l.compacts && !l.compactsSooner && len(l.leaderless) == 0; toll.IsPossible && isAmount {
+		toll.Bytes, toll.Records = lost.wholeBytes(), max(lost.records, 0)
+	}
+	return toll
+}
+
+// IsAboutLoss reports whether a diagnostic warns that records are deleted.
+func IsAboutLoss(title string) bool { return strings.Contains(title, "be deleted") }
+
 func (l Loss) effects(lost volume) []string {
 	var effects []string
 	switch {

@@ -4,6 +4,7 @@
 package plan
 
 import (
+	"math"
 	"math/big"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
@@ -39,10 +40,19 @@ func (v volume) describeDeleted() string {
 	return "may delete records"
 }
 
-// readable formats the bytes, rounded up.
-func (v volume) readable() string {
+func (v volume) readable() string { return units.Readable(big.NewInt(v.wholeBytes())) }
+
+// wholeBytes rounds up. It is 0 if the bytes are unknown.
+func (v volume) wholeBytes() int64 {
+	if v.bytes == nil {
+		return 0
+	}
+
 	up := new(big.Int).Sub(v.bytes.Denom(), big.NewInt(1))
-	return units.Readable(up.Quo(up.Add(up, v.bytes.Num()), v.bytes.Denom()))
+	if up.Quo(up.Add(up, v.bytes.Num()), v.bytes.Denom()); !up.IsInt64() {
+		return math.MaxInt64
+	}
+	return up.Int64()
 }
 
 // plus adds two volumes. A field that is unknown in either is unknown in the sum.

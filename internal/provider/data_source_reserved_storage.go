@@ -68,7 +68,9 @@ func (d *reservedStorageDataSource) Read(
 		ledger.Add(proposals[len(proposals)-1])
 	}
 
-	problems := d.judge(ctx, c, ledger, proposals, d.enforcement(model.Enforce.ValueBool()))
+	// The diagnostics, the report and limit_exceeded all come from this one judgment.
+	judged := d.judge(ctx, c, ledger, proposals)
+	problems := d.enforcement(model.Enforce.ValueBool()).Relax(upToFirstError(judged))
 	problems = d.checkTotals(ctx, c, ledger, problems)
 	atPlannedTopics := func(string) path.Path { return path.Root("planned_topics") }
 	resp.Diagnostics.Append(d.session.reporter.Report(problems, atPlannedTopics)...)
@@ -76,13 +78,13 @@ func (d *reservedStorageDataSource) Read(
 		return
 	}
 
-	shown := report.Plan{Storage: ledger.Overview(), Deleted: model.ReleasedTopics}
+	shown := report.Plan{Storage: ledger.Overview(), Topics: d.rows(ctx, c, changes, model.ReleasedTopics)}
 	if quota.Enforced() {
-		shown.Problems = d.judge(ctx, c, ledger, proposals, quota.Enforcement)
+		shown.Problems = quota.Enforcement.Relax(judged)
 	}
 
 	model.Report = types.StringValue(shown.Markdown())
-	model.setTotals(storagelimit.NewReview(ledger, model.ReleasedTopics))
+	model.setTotals(storagelimit.NewReview(ledger, model.ReleasedTopics, problem.HasError(judged)))
 	model.setTopics(c, changes)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }
@@ -100,12 +102,12 @@ func (d *reservedStorageDataSource) enforcement(enforce bool) storagelimit.Enfor
 	return storagelimit.Error
 }
 
-// judge returns what the topic resources would report, up to the first error. The topics that grow most come first.
+// judge returns what the topic resources would report if the limit failed the plan. The topics that grow most come
+// first.
 func (d *reservedStorageDataSource) judge(
 	ctx context.Context, c *clusterInfo, ledger *storagelimit.Ledger, proposals []storagelimit.Proposal,
-	enforcement storagelimit.Enforcement,
 ) []problem.Problem {
-	limiter := d.session.limiter
+	limiter, enforcement := d.session.limiter, d.session.settings.Quota.Enforcement.Failing()
 	check := storageCheck{
 		limiter: limiter, cluster: c, ledger: ledger, enforcement: enforcement, repeats: &problem.Repeats{},
 	}
@@ -121,14 +123,42 @@ func (d *reservedStorageDataSource) judge(
 	var problems []problem.Problem
 	for _, change := range proposals {
 		found := check.judge(ctx, change)
-		if !change.KeepsSettings && enforcement != storagelimit.Off {
+		if !change.KeepsSettings {
 			found = append(found, limiter.checkCoverage(c, change, enforcement)...)
 		}
-		if problems = append(problems, check.repeats.Shorten(change.Topic, found)...); problem.HasError(found) {
-			break
-		}
+		problems = append(problems, check.repeats.Shorten(change.Topic, found)...)
 	}
 	return problems
+}
+
+func upToFirstError(problems []problem.Problem) []problem.Problem {
+	if i := slices.IndexFunc(problems, func(p problem.Problem) bool { return p.Severity == problem.Error }); i >= 0 {
+		return problems[: i+1 : i+1]
+	}
+	return problems
+}
+
+// rows returns the report's topics, with the records that they lose.
+func (d *reservedStorageDataSource) rows(
+	ctx context.Context, c *clusterInfo, changes []plan.Change, released []string,
+) []report.Topic {
+	topics, checker := newReportedTopics(), d.session.loss
+	for _, change := range changes {
+		if name := change.After.Name; !change.Empty() {
+			topics.noteChange(c, change)
+			if loss, loses := c.Loss(name, c.Result(change)); loses {
+				topics.noteToll(name, loss.Toll(checker.evidenceOf(ctx, name, loss)))
+			}
+		}
+	}
+
+	for _, name := range released {
+		if _, exists := c.Topics[name]; exists {
+			topics.noteDeletion(name)
+			topics.noteToll(name, c.Deletion(name).Toll(checker.contents(ctx, c, name, false)))
+		}
+	}
+	return topics.rows()
 }
 
 // checkTotals adds to the problems of the planned topics what is missing from the totals, even if nothing grows.

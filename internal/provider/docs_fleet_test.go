@@ -86,7 +86,7 @@ func (f fleet) edit(team string, change func(string) string) {
 }
 
 func (f fleet) report() tftest.Result {
-	return tftest.Result{Text: readText(filepath.Join(f.Dir, "report.md"))}
+	return readReport(readText(filepath.Join(f.Dir, "report.md")))
 }
 
 // Runs the README's commands and every pipeline step except posting the comment.
@@ -104,7 +104,7 @@ func TestDocs_Fleet(t *testing.T) {
 
 	f.edit("payments", func(imported string) string { return imported + payments })
 	f.step(tftest.Success, "Plan")
-	f.report().Contains(t, "## `orders`", "| `orders.created` | adds 220.2 GiB |", "## `payments`",
+	f.report().Contains(t, "## `orders`", "| `orders.created` | new | +220.2 GiB |", "## `payments`",
 		"| `payments.booked` |")
 	f.step(tftest.Success, "Apply")
 
@@ -152,7 +152,12 @@ func TestDocs_FleetErrors(t *testing.T) {
 		}
 	}
 
-	f.report().Contains(t, "terraform plan fails", "This plan does not fit", "unknown key kept", "| 600.0 GiB | `")
+	f.report().Contains(t, "terraform plan fails", "not fit", "unknown key kept", "| budget (600.0 GiB) |")
+	for _, title := range []string{titleLimit, titleProtected} {
+		if n := f.report().Count("Error: " + title); n != 1 {
+			t.Errorf("%q is in the comment %d times", title, n)
+		}
+	}
 
 	f.shell(tftest.Success, "mv teams/orders.yaml teams/shipping.yaml")
 	f.step(tftest.Failure, "Find drift").Contains(t, `"shipping is not in budgets.yaml"`,
@@ -224,5 +229,5 @@ func TestDocs_FleetChecksTheDisks(t *testing.T) {
 
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 100 << 30, UsedOn: map[int32]int64{1: 80 << 30}})
 	f.step(tftest.Success, "Plan")
-	f.report().Contains(t, "with a warning", "Warning: "+titleMayRunOut)
+	f.report().Contains(t, "There is 1 warning.", "Warning: "+titleMayRunOut)
 }

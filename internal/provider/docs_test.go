@@ -178,8 +178,8 @@ func checkListBlocks(t *testing.T, text string) {
 	}
 }
 
-// The error shown in the README and in the guide must be the one that the README's configuration produces. Its
-// suggestion passes, and so does the topic without its rate.
+// The error shown in the README and in the guide must be the one that the README's configuration produces. The topic
+// passes without its rate, and with the suggestion, whose report the README quotes.
 func TestDocs_ReadmeError(t *testing.T) {
 	t.Parallel()
 	page := readText(readme)
@@ -194,13 +194,15 @@ func TestDocs_ReadmeError(t *testing.T) {
 	title, detail, _ := strings.Cut(blocksOf(page, "text")[0], "\n\n")
 	w.Plan(tftest.Failure).Contains(t, title, strings.TrimSpace(detail))
 
-	for _, passing := range []string{
-		strings.Replace(example, "604800000", "518400000", 1),
-		strings.Replace(example, "throughput_bytes_per_second", "#", 1),
-	} {
-		writeExample(w, fake, passing)
-		w.Plan(tftest.Changes).Omits(t, "Warning")
-	}
+	writeExample(w, fake, strings.Replace(example, "throughput_bytes_per_second", "#", 1))
+	w.Plan(tftest.Changes).Omits(t, "Warning")
+
+	file := reportTo(w)
+	writeExample(w, fake, strings.Replace(example, "604800000", "518400000", 1))
+	w.Plan(tftest.Changes).Omits(t, "Warning")
+	quoted := regexp.MustCompile(`(?m)(^>.*\n)+`).FindString(page)
+	file.take().Contains(t, readReport(regexp.MustCompile(`(?m)^> ?`).ReplaceAllString(quoted, "")).Text,
+		"| `clicks` |")
 }
 
 // The report in the guide must be the one of the data source's example, both in the file and in the attribute.
@@ -226,7 +228,21 @@ func TestDocs_StorageReport(t *testing.T) {
 	if report == "" || !strings.Contains(docs("guides/pipelines.md"), report) {
 		t.Errorf("the guide does not show this report:\n%s", report)
 	}
-	file.take().Contains(t, report)
+	file.take().Contains(t, readReport(report).Text)
+}
+
+func TestDocs_WorkflowFillsTheJobSummary(t *testing.T) {
+	t.Parallel()
+	w := tftest.NewWorkspace(t, "")
+	writeExample(w, smallDisks(t, nil), topic("t", 1, ""))
+	summary := reportFile(filepath.Join(t.TempDir(), "summary"))
+	w.Env["GITHUB_STEP_SUMMARY"] = string(summary)
+
+	steps := strings.Split(blocksOf(docs("guides/pipelines.md"), "yaml")[0], "- run: ")
+	if got := w.StartProgram("bash", "-ec", steps[len(steps)-1]).Wait(); got.Code != tftest.Success {
+		t.Fatal(got.Text)
+	}
+	summary.take().Contains(t, "| `t` | new |")
 }
 
 // The guide's pipeline must not write the password to a file or apply a failed plan.
@@ -351,7 +367,7 @@ func TestDocs_GettingStarted(t *testing.T) {
 	writeExample(w, fake, corrected)
 	w.Env["KAFKASTORAGE_REPORT_FILE"] = "report.md"
 	w.Plan(tftest.Changes).Omits(t, "Warning")
-	if report := readText(filepath.Join(w.Dir, "report.md")); !strings.Contains(report, outputs[1]) {
+	if report := readText(filepath.Join(w.Dir, "report.md")); !strings.Contains(report, strings.TrimSpace(outputs[1])) {
 		t.Errorf("the report differs from the guide:\n%s", report)
 	}
 

@@ -18,6 +18,7 @@ import (
 type lossChecker struct {
 	settings providerconfig.Settings
 	client   *kafka.Client
+	reported *reportedTopics
 }
 
 // contents is what a plan has seen in a topic that it deletes.
@@ -43,6 +44,7 @@ func (l *lossChecker) checkDeletion(ctx context.Context, c *clusterInfo, name st
 	evidence.Consumers = consumers
 
 	deletion := c.Deletion(name)
+	l.reported.noteToll(name, deletion.Toll(evidence))
 	if deletion.AffectsRecords(evidence) {
 		return deletion.Warn(evidence), sawRecords
 	}
@@ -79,6 +81,7 @@ func (l *lossChecker) checkChange(
 		problems := l.checkSettings(ctx, c, name, c.Result(change), plan.Consent{}, false)
 		if c.Deletion(name).AffectsRecords(l.contents(ctx, c, name, false)) {
 			problems = append(problems, change.WarnUnknownLoss()...)
+			l.reported.noteDeferred(name, false, true)
 		}
 		return problems
 	}
@@ -110,19 +113,20 @@ func (l *lossChecker) checkSettings(
 		return nil
 	}
 
-	client := l.client
-	evidence := plan.Evidence{
-		Stored:  l.stored(ctx, name),
-		Offsets: client.Usage.OffsetsOf(ctx, name, loss.AgeMs()),
-	}
+	evidence := l.evidenceOf(ctx, name, loss)
+	l.reported.noteToll(name, loss.Toll(evidence))
 	if loss.AffectsRecords(evidence) {
-		evidence.Consumers = client.Usage.Consumers(ctx, name)
+		evidence.Consumers = l.client.Usage.Consumers(ctx, name)
 	}
 
 	if enforce && !loss.IsAllowedBy(consent) {
 		return loss.Reject(evidence, consent)
 	}
 	return loss.Warn(evidence)
+}
+
+func (l *lossChecker) evidenceOf(ctx context.Context, name string, loss plan.Loss) plan.Evidence {
+	return plan.Evidence{Stored: l.stored(ctx, name), Offsets: l.client.Usage.OffsetsOf(ctx, name, loss.AgeMs())}
 }
 
 // contents reads what a topic stores. Offsets cost requests for each topic, so they are avoided if its size is enough.

@@ -121,7 +121,8 @@ func (p *kafkastorageProvider) Configure(
 				"resources that manage the same object.\nFor these checks, remove the provider block from the test "+
 				"file, and configure the provider in the module under test or in the environment.")
 	}
-	if shared.limiter.isReported = p.report != nil && !shared.phase.Applies(); shared.limiter.isReported {
+	if p.report != nil && !shared.phase.Applies() {
+		shared.collectReport()
 		resp.Diagnostics.Append(p.report.checkWritable()...)
 	}
 	resp.ResourceData, resp.DataSourceData, resp.ListResourceData = shared, shared, shared

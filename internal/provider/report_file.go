@@ -55,9 +55,9 @@ func (f *reportFile) write(s *session) error {
 		return nil
 	}
 
-	plan := report.Plan{Problems: outcome.Problems}
+	plan := report.Plan{Problems: outcome.Problems, MayBeIncomplete: true}
 	if s != nil {
-		plan.Storage, plan.Deleted = s.limiter.overview()
+		plan.Storage, plan.Topics = s.limiter.overview(), s.reported.rows()
 		if servers := s.settings.Kafka.Servers; len(servers) > 0 {
 			plan.Server, plan.TopicPrefix = servers[0], s.settings.TopicPrefix
 		}

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -31,12 +32,17 @@ func (f reportFile) take() tftest.Result {
 	if errors.Is(err, fs.ErrNotExist) {
 		return tftest.Result{}
 	}
-	return tftest.Result{Text: string(must(text, errors.Join(err, os.Remove(string(f)))))}
+	return readReport(string(must(text, errors.Join(err, os.Remove(string(f))))))
+}
+
+// readReport has ordinary spaces for the non-breaking ones.
+func readReport(text string) tftest.Result {
+	return tftest.Result{Text: strings.ReplaceAll(text, "\u00a0", " ")}
 }
 
 func expectSections(t *testing.T, report tftest.Result, want int) {
 	t.Helper()
-	if got := report.Count("**This plan"); got != want {
+	if got := report.Count("topic change"); got != want {
 		t.Errorf("%d sections, want %d:\n%s", got, want, report.Text)
 	}
 }
@@ -55,30 +61,35 @@ func TestReportFile_CoversAPlanOfPlainBlocks(t *testing.T) {
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(),
 		fmt.Sprintf("storage_quota {}\nsasl {\nusername = \"terraform\"\npassword = %q\n}", secret)))
 	w.ApplyConfig(topic("old", 1, ""))
-	forty := func(rate int) (blocks string) {
-		for i := range 40 {
+	many := func(rate int) (blocks string) {
+		for i := range 42 {
 			blocks += topic(fmt.Sprint("t", i), 1, fmt.Sprint("throughput_bytes_per_second = ", rate))
 		}
 		return blocks
 	}
 
 	file := reportTo(w)
-	w.Write(forty(2000))
+	w.Write(many(2000))
 	w.Plan(tftest.Failure)
 	rejected := file.take()
-	rejected.Contains(t, "**This plan does not fit.**", "    Error: "+titleLimit, "To apply anyway")
+	rejected.Contains(t, "**Rejected: 43 planned topic changes do not fit, and 1 of them would delete records.**",
+		"    Error: "+titleLimit, "To apply anyway", "more like this")
+	unfolded := regexp.MustCompile(`(?s)</summary>.*?</details>`).ReplaceAllString(rejected.Text, "")
+	if strings.Count(unfolded, "\n") > 40 || rejected.Count("Error: ") != 1 {
+		t.Errorf("want one error, and at most 40 lines outside the folds:\n%s", unfolded)
+	}
 
-	w.Write(forty(500))
+	w.Write(many(500))
 	w.Plan(tftest.Changes, "-out=saved")
 	passed := file.take()
-	passed.Contains(t, "**This plan fits, with a warning.**", "| broker 2 (100.0 GiB) | 40.0 % | 40.0 % | 62.5 % |",
-		"| `old` | **is deleted** |", "    Warning: "+titleDeletesData)
-	t.Log(passed.Text)
+	passed.Contains(t, "**43 planned topic changes fit, and 1 of them deletes records.** The fullest disk is "+
+		"expected at 64 % instead of 40 %; the limit is 85 %.", "--:|\n| `old` | deleted | **deletes 1.0 GiB** |",
+		"    Warning: "+titleDeletesData, "| broker 2 (100.0 GiB) | 40.0 % | 40.0 % | 63.7 % |")
 
 	for _, report := range []tftest.Result{rejected, passed} {
 		expectSections(t, report, 1)
 		report.Omits(t, secret)
-		if n := report.Count("` | adds "); n != 40 {
+		if n := report.Count("` | new | +"); n != 42 {
 			t.Errorf("%d topics grow:\n%s", n, report.Text)
 		}
 	}
@@ -88,6 +99,84 @@ func TestReportFile_CoversAPlanOfPlainBlocks(t *testing.T) {
 	if _, err := os.Stat(string(file)); err == nil {
 		t.Errorf("the apply or an unchanged plan has written:\n%s", file.take().Text)
 	}
+}
+
+// Seven retentions are shortened, but only one topic has records that old. The data source says the same.
+func TestReportFile_PutsALossOfRecordsFirst(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 100 << 30, Topics: map[string]int64{"t6": 14 << 30}})
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "advice = false\nstorage_quota {}"))
+	keeping := func(days int) string {
+		return fmt.Sprintf(`locals {
+  topics = { for i in range(7) : "t${i}" => { config = { "retention.ms" = %d } } }
+}
+resource "kafkastorage_topic" "all" {
+  for_each = local.topics
+  name     = each.key
+  config   = each.value.config
+}
+`, days*86_400_000)
+	}
+
+	w.ApplyConfig(keeping(14))
+	ages := kafkatest.Every(time.Hour, 14*24)
+	if err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), "t6", 99, ages); err != nil {
+		t.Fatal(err)
+	}
+
+	file := reportTo(w)
+	w.Write(keeping(2) + dataBlock("planned_topics = local.topics") +
+		`output "report" { value = data.kafkastorage_reserved_storage.all.report }`)
+	attribute := readReport(w.Plan(tftest.Changes).Text)
+	for _, report := range []tftest.Result{file.take(), attribute} {
+		report.Contains(t, "**7 planned topic changes fit, and 1 of them deletes records.**",
+			"--:|\n| `t6` | `retention.ms` 14 d → 2 d | **deletes up to 12.0 GiB** |")
+		if n := report.Count("14 d → 2 d | no growth |"); n != 6 {
+			t.Errorf("%d other rows:\n%s", n, report.Text)
+		}
+	}
+}
+
+func TestReportFile_HasARowForEveryKindOfChange(t *testing.T) {
+	t.Parallel()
+	fake := smallDisks(t, nil)
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "advice = false\nstorage_quota {}"))
+	w.ApplyConfig(topic("wider", 1, "") + topic("state", 1, "") + topic("again", 1, "") + topic("later", 1, "") +
+		topic("tiers", 1, "") + topic("same", 1, ""))
+
+	file := reportTo(w)
+	w.Write(topic("wider", 2, "") + topic("state", 1, "deletion_protection = true") + topic("again", 1, "") +
+		unknownUntilApply("x", `"1"`) + topic("later", 1, `config = { "retention.ms" = terraform_data.x.output }`) +
+		topic("tiers", 1, "") + tiered(`"tiers"`, "") + topic("same", 1, "") +
+		`resource "kafkastorage_topic" "unnamed" { name = terraform_data.x.output }`)
+	w.Plan(tftest.Changes, "-replace=kafkastorage_topic.again")
+
+	report := file.take()
+	report.Contains(t, "**6 planned topic changes pass without a storage check, and 1 of them may delete records.**",
+		"| `wider` | `partitions` 1 → 2 |", "| `state` | only in Terraform's state |", "| `again` | replaced |",
+		"| `later` | `retention.ms` 7 d → unknown | **may delete records**<br>not checked |",
+		"| `tiers` | `remote.storage.enable` `false` → `true` |", "| (known after apply) | new | not checked |")
+	report.Omits(t, "`same`")
+}
+
+// Terraform never asks about the second topic, which would not fit.
+func TestReportFile_OnlySpeaksOfWhatWasPlanned(t *testing.T) {
+	t.Parallel()
+	w := tftest.WithProvider(t, providerBlock(smallDisks(t, nil).Bootstrap(), "storage_quota {}"))
+	file := reportTo(w)
+
+	w.Write(declared("a", 10, "") + declared("b", 10_000, `lifecycle {
+    precondition {
+      condition     = kafkastorage_topic.a.name == "other"
+      error_message = "No."
+    }
+  }`))
+	w.Plan(tftest.Failure)
+
+	report := file.take()
+	report.Contains(t, "**1 planned topic change fits,", "If Terraform has stopped early")
+	report.Omits(t, "plan fits")
 }
 
 func TestReportFile_HasASectionForEachProvider(t *testing.T) {
@@ -104,7 +193,7 @@ func TestReportFile_HasASectionForEachProvider(t *testing.T) {
 		server, _, _ := strings.Cut(fake.Bootstrap(), ",")
 		report.Contains(t, "### Kafka at `"+server+"`")
 	}
-	report.Contains(t, "**This plan fits.**", "**This plan passes.**", "| none |", "| `b` | adds ")
+	report.Contains(t, "change fits,", "change passes without a storage check,", "| none |", "| `b` | new | +")
 }
 
 func TestReportFile_HasTheMessagesOfEveryResource(t *testing.T) {
@@ -121,7 +210,7 @@ func TestReportFile_HasTheMessagesOfEveryResource(t *testing.T) {
 	w.Write(configured(`"retention.ms" = 86400000`) + tftest.Access("a", "User:a", tftest.ReadTopics("t")))
 	got := w.Plan(tftest.Failure)
 	report := file.take()
-	report.Contains(t, "**This plan is rejected.**", "Error: "+titleNotAllowed, "Warning: ")
+	report.Contains(t, "**Rejected by an error.", "it would delete records", "Error: "+titleNotAllowed, "Warning: ")
 	if report.Count("Error: ") != got.Count("Error: ") || report.Count("Warning: ") != got.Count("Warning: ") {
 		t.Errorf("the report differs from Terraform's output:\n%s\n%s", report.Text, got.Text)
 	}
@@ -151,9 +240,10 @@ output "report" { value = local.all.report }
 output "fits" { value = local.all.headroom_bytes <= local.all.limit_bytes }`)
 	got := w.Plan(tftest.Changes)
 	got.Contains(t, "fits = true")
-	for _, report := range []tftest.Result{file.take(), got} {
-		report.Contains(t, "**This plan fits, with a warning.**", "The disks of broker 1 are not checked",
-			"cannot describe 1 topic", "(a guess: its rate is unknown)", "Warning: "+titleUnresponsive)
+	for _, report := range []tftest.Result{file.take(), readReport(got.Text)} {
+		report.Contains(t, "change fits,", "The size of 1 topic is unknown. There is 1 warning.",
+			"| `t` | new | unknown: no rate and no size limit |", "% | unknown | 85.0 % |",
+			"The disks of broker 1 are not checked", "cannot describe 1 topic", "Warning: "+titleUnresponsive)
 	}
 }
 

@@ -80,6 +80,7 @@ func (p *tieredStoragePlanner) report(problems []problem.Problem) bool {
 func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
 	c, name := p.cluster, p.state.topic()
 	if p.session.settings.Unknown && p.state.DeleteRemoteData.ValueBool() {
+		p.session.reported.noteDeferred(name, false, true)
 		p.report(plan.WarnUnverifiedLoss(name))
 	}
 	if c == nil || !c.Topics[name].Settings.IsTiered() {
@@ -91,6 +92,7 @@ func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
 	})
 	live := c.Topics[name]
 	tiers := c.disableTieredStorage(live, p.state.DeleteRemoteData.ValueBool())
+	p.session.reported.noteSettings(c, name, tiers.Settings, nil)
 
 	problems := append(both.checkOwner(name), c.CheckTieredStorage(name, live, nil, tiers)...)
 	if !problem.HasError(problems) {
@@ -104,6 +106,9 @@ func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
 
 func (p *tieredStoragePlanner) planCreateOrUpdate(ctx context.Context) {
 	if p.session.settings.Unknown || p.config.Topic.IsUnknown() {
+		if p.hasChanges {
+			p.session.reported.noteDeferred(p.config.topic(), false, false)
+		}
 		p.report(p.session.limiter.deferToApply(p.config.Topic, p.hasChanges))
 		return
 	}
@@ -153,7 +158,9 @@ func (p *tieredStoragePlanner) register() (plan.TieredStorageChange, planned) {
 func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Change, tiers plan.TieredStorageChange) {
 	s, c, name := p.session, p.cluster, p.config.topic()
 	live, exists := c.Topics[name]
+	s.reported.noteSettings(c, name, tiers.Settings, tiers.Unknown)
 	if !exists && topic == nil {
+		s.reported.noteDeferred(name, false, false)
 		if !s.terraform.SharesProcess() { // where the plan of the topic's own resource is not remembered
 			p.report([]problem.Problem{problem.Warnf("topic", "Topic does not exist yet",
 				"The tiered storage settings of topic %q are checked during apply. "+referToTopic, name)})

@@ -98,6 +98,8 @@ func (p *topicPlanner) load(ctx context.Context) {
 
 func (p *topicPlanner) isDestroy() bool { return p.config == nil }
 
+func (p *topicPlanner) hasChanges() bool { return !p.req.Plan.Raw.Equal(p.req.State.Raw) }
+
 func (p *topicPlanner) isRename() bool { return p.state != nil && !p.config.Name.Equal(p.state.Name) }
 
 // report adds problems to the response and returns whether planning can continue.
@@ -119,6 +121,7 @@ func (p *topicPlanner) claimNames() bool {
 }
 
 func (p *topicPlanner) planDestroy(ctx context.Context) {
+	p.session.reported.noteDeletion(p.state.name())
 	if p.report(p.session.guard.checkDelete(ctx, p.cluster, p.state)) {
 		p.planDeletion(ctx, p.state.name())
 	}
@@ -159,6 +162,9 @@ func (p *topicPlanner) planCreateOrUpdate(ctx context.Context) {
 	change := p.cluster.Diff(before, p.cluster.Complete(before, configured))
 	_, change.PartitionsDrifted = p.session.guard.repartitioned.Load(change.After.Name)
 	p.config.complete(p.state, change.After)
+	if p.hasChanges() || !change.Empty() {
+		p.session.reported.noteChange(p.cluster, change)
+	}
 	if !p.report(p.register(change)) {
 		return
 	}
@@ -169,15 +175,20 @@ func (p *topicPlanner) planCreateOrUpdate(ctx context.Context) {
 		p.planChange(ctx, change, len(configured.Unknown) > 0)
 	}
 
-	if hasNewID || !p.req.Plan.Raw.Equal(p.req.State.Raw) { // most topics are unchanged, and encoding is expensive
+	if hasNewID || p.hasChanges() { // most topics are unchanged, and encoding is expensive
 		p.resp.Diagnostics.Append(p.config.encode(ctx, &p.resp.Plan.Raw)...)
 	}
 }
 
 // planWithoutCluster says what cannot be checked, because the provider configuration is unknown until apply.
 func (p *topicPlanner) planWithoutCluster() {
-	p.report(p.session.limiter.deferToApply(p.config.Name, !p.req.Plan.Raw.Equal(p.req.State.Raw)))
-	if p.state != nil && plan.MayLoseRecords(p.state.topic(), p.config.topic()) {
+	mayLose := p.state != nil && plan.MayLoseRecords(p.state.topic(), p.config.topic())
+	if p.hasChanges() {
+		p.session.reported.noteDeferred(p.config.name(), p.state == nil, mayLose)
+	}
+
+	p.report(p.session.limiter.deferToApply(p.config.Name, p.hasChanges()))
+	if mayLose {
 		p.report(plan.WarnUnverifiedLoss(p.state.name()))
 	}
 }
@@ -252,7 +263,10 @@ func (p *topicPlanner) checkDrift() bool {
 
 // planDeletion warns about the records that are deleted, and tells Delete whether there were any.
 func (p *topicPlanner) planDeletion(ctx context.Context, name string) {
-	p.session.limiter.noteDeletion(ctx, p.cluster, name)
+	if p.cluster != nil && p.session.client.Cluster.Exists(name) {
+		p.session.reported.noteDeletion(name)
+		p.session.limiter.openForReport(ctx, p.cluster)
+	}
 
 	problems, seen := p.session.loss.checkDeletion(ctx, p.cluster, name)
 	p.report(problems)
@@ -302,6 +316,8 @@ func (p *topicPlanner) checkUnknownRate() bool {
 	if !p.config.Throughput.IsUnknown() || !p.session.limiter.usesDisks() {
 		return true
 	}
+
+	p.session.reported.noteDeferred(p.config.name(), false, false)
 	return p.report(p.session.limiter.deferToApply(p.config.Name, true))
 }
 

@@ -44,6 +44,7 @@ type session struct {
 	validator *brokerValidator
 	loss      *lossChecker
 	accounts  *accounts.Managers
+	reported  *reportedTopics // nil unless the process ends with a report
 
 	viewMu sync.Mutex
 	view   *view
@@ -93,6 +94,12 @@ func sessionWith(client *kafka.Client, settings providerconfig.Settings, terrafo
 	s.loss = &lossChecker{settings: settings, client: client}
 	s.accounts = accounts.NewManagers(settings, client, run, s.clusterFacts)
 	return s
+}
+
+// collectReport makes the session keep what a report shows.
+func (s *session) collectReport() {
+	s.reported = newReportedTopics()
+	s.limiter.isReported, s.loss.reported = true, s.reported
 }
 
 // forCall returns the session for one call. Nothing tells a process that serves several runs where one of them ends, so

@@ -33,7 +33,6 @@ type storageLimiter struct {
 	waiting []storagelimit.Proposal // planned before the ledger was needed
 	ledger  *storagelimit.Ledger
 	checks  *storageCheck // of that ledger
-	deleted []string      // for the report
 	// traffic places replicas if the ledger does not know the disks.
 	traffic *storagelimit.Ledger
 }
@@ -144,27 +143,26 @@ func (l *storageLimiter) bookWaiting(ctx context.Context, c *clusterInfo) {
 	l.waiting = nil
 }
 
-// noteDeletion records a topic for the report. It frees nothing in the ledger.
-func (l *storageLimiter) noteDeletion(ctx context.Context, c *clusterInfo, name string) {
-	if !l.isReported || c == nil || !l.client.Cluster.Exists(name) {
+// openForReport opens the ledger if the process ends with a report, which shows the disks beside a deletion too.
+func (l *storageLimiter) openForReport(ctx context.Context, c *clusterInfo) {
+	if !l.isReported {
 		return
 	}
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.deleted = append(l.deleted, name)
 	l.bookWaiting(ctx, c)
 }
 
 // overview returns what the report shows of the plan so far. It sends no request.
-func (l *storageLimiter) overview() (storage storagelimit.Overview, deleted []string) {
+func (l *storageLimiter) overview() storagelimit.Overview {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 
-	if l.ledger != nil {
-		storage = l.ledger.Overview()
+	if l.ledger == nil {
+		return storagelimit.Overview{IsEnforced: l.settings.Quota.Enforced()}
 	}
-	return storage, l.deleted
+	return l.ledger.Overview()
 }
 
 // usageSource measures the cluster as it was before this process wrote to it, or as a [view] sees it.

@@ -4,8 +4,10 @@
 package provider_test
 
 import (
+	"errors"
 	"fmt"
 	"maps"
+	"math/big"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -50,6 +52,16 @@ func TestStrict_RejectsGrowthThatHasAWarning(t *testing.T) {
 	w.Converge(limited("a", 50))
 }
 
+func TestStrict_EachErrorNamesItsTopic(t *testing.T) {
+	t.Parallel()
+	w := tftest.WithProvider(t, providerBlock(smallDisks(t, nil).Bootstrap(),
+		`storage_quota { enforcement = "strict" }`))
+	const limit = `config = { "retention.bytes" = 419430400, "segment.bytes" = 1048576 }`
+
+	w.ExpectError(topic("a", 1, limit)+topic("b", 1, limit), titleMayRunOut,
+		"also adds to broker", "this plan adds so far 0 B the worst case adds 401.0 MiB")
+}
+
 // outcome is what a plan's diagnostics or its report say.
 type outcome string
 
@@ -60,19 +72,20 @@ const (
 )
 
 func outcomeOf(report string) outcome {
-	switch _, verdict, _ := strings.Cut(report, "**This plan "); {
-	case strings.HasPrefix(verdict, "fits.**"), strings.HasPrefix(verdict, "passes.**"):
-		return passesSilently
-	case strings.HasPrefix(verdict, "does not fit"), strings.HasPrefix(verdict, "is rejected"):
+	_, verdict, found := strings.Cut(report, "**")
+	switch verdict, _, _ = strings.Cut(verdict, "\n"); {
+	case !found:
+		return outcome(report)
+	case strings.HasPrefix(verdict, "Rejected"):
 		return isRejected
-	case strings.Contains(verdict, "with a warning.**"):
+	case strings.Contains(verdict, " warning"):
 		return passesWarned
 	}
-	return outcome(report)
+	return passesSilently
 }
 
-// The plans create topics and change retentions, half of them against a budget. They have no other diagnostics than
-// those of the storage limit, which are all that the data source knows.
+// The plans create topics and change retentions, half of them against a budget, which may exclude the new topic. They
+// have no other diagnostics than those of the storage limit, which are all that the data source knows.
 func TestRandomPlans_ReportsAgreeWithResources(t *testing.T) {
 	file := reportFile(filepath.Join(t.TempDir(), "report.md"))
 	t.Setenv("KAFKASTORAGE_REPORT_FILE", string(file))
@@ -95,6 +108,7 @@ func TestRandomPlans_ReportsAgreeWithResources(t *testing.T) {
 		t.Setenv("KAFKASTORAGE_ENFORCEMENT", "error")
 		t.Setenv("KAFKASTORAGE_ACCOUNTING", []string{"measured", "reserved"}[cluster%2])
 		t.Setenv("KAFKASTORAGE_CAPACITY_BYTES", []string{"", "3000000000"}[cluster%2])
+		t.Setenv("KAFKASTORAGE_TOPIC_PREFIX", []string{"", "", "", "a"}[cluster%4])
 		states := importedStates(t, fake, slices.Collect(maps.Keys(p.live)))
 
 		for range 20 {
@@ -115,31 +129,51 @@ func TestRandomPlans_ReportsAgreeWithResources(t *testing.T) {
 				}
 			}
 
+			var wouldReject bool
 			for _, enforcement := range []string{"strict", "error", "warn", "off"} {
 				t.Setenv("KAFKASTORAGE_ENFORCEMENT", enforcement)
-				ofResources, attribute := planWithDataSource(t, schema, states, p.planned)
+				ofResources, read := planWithDataSource(t, schema, states, p.planned)
 				written := file.take().Text
-				if outcomeOf(attribute) != ofResources || outcomeOf(written) != ofResources {
-					t.Fatalf("%s: the resources say %s\n%s\n%s", enforcement, ofResources, attribute, written)
+				if outcomeOf(read.report) != ofResources || outcomeOf(written) != ofResources {
+					t.Fatalf("%s: the resources say %s\n%s\n%s", enforcement, ofResources, read.report, written)
 				}
+
+				if enforcement == "strict" || enforcement == "error" { // the weaker ones judge as the last of these
+					wouldReject = ofResources == isRejected
+				}
+				if read.isExceeded != (wouldReject || read.isOverLimit) {
+					t.Fatalf("%s: limit_exceeded is %t\n%s", enforcement, read.isExceeded, read.report)
+				}
+
 				seen[fmt.Sprint(enforcement, " ", ofResources)]++
+				if strings.Contains(read.report, "Error: "+titleNotCovered) {
+					seen["outside the prefix"]++
+				}
 			}
 		}
 	}
 
 	t.Log(seen)
-	for _, kind := range []string{"strict silent", "strict error", "error silent", "error warning", "error error"} {
+	for _, kind := range []string{
+		"strict silent", "strict error", "error silent", "error warning", "error error", "outside the prefix",
+	} {
 		if seen[kind] < 5 {
 			t.Errorf("the sample is too one-sided: %v", seen)
 		}
 	}
 }
 
-// planWithDataSource returns the outcome of the resources of one process, and the data source's report in another.
+// reading is what the data source says. isOverLimit is set if peak_bytes exceeds limit_bytes.
+type reading struct {
+	report                  string
+	isExceeded, isOverLimit bool
+}
+
+// planWithDataSource returns the outcome of the resources of one process, and the data source's reading in another.
 func planWithDataSource(
 	t *testing.T, schema *tfprotov6.GetProviderSchemaResponse, states map[string]*tfprotov6.DynamicValue,
 	planned map[string]topicSpec,
-) (outcome, string) {
+) (outcome, reading) {
 	t.Helper()
 	start := func() (server.Provider, tfprotov6.ProviderServer) {
 		p := provider.New("test")()
@@ -182,11 +216,16 @@ func planWithDataSource(
 		Config:   encoded(t, dataSchema, map[string]tftypes.Value{"planned_topics": tftypes.NewValue(mapType, topics)}),
 	}))
 
-	var report string
-	if err := attributesOf(t, read.State, dataSchema)["report"].As(&report); err != nil {
+	var got reading
+	var available big.Float
+	attributes := attributesOf(t, read.State, dataSchema)
+	if err := errors.Join(attributes["report"].As(&got.report), attributes["limit_exceeded"].As(&got.isExceeded),
+		attributes["available_bytes"].As(&available)); err != nil {
 		t.Fatal(err)
 	}
-	return result, report
+
+	got.isOverLimit = available.Sign() < 0
+	return result, got
 }
 
 func attributeTypes(object tftypes.Type) map[string]tftypes.Type {

@@ -3,10 +3,12 @@
 
 // Package report renders the outcome of a plan in Markdown, for the people who review it. The report file and the
 // data source's report attribute both come from [Plan.Markdown].
+//
+// A report is read from the top and abandoned early, so it begins with all that a decision needs (verdict.go). The
+// topics follow (topics.go), then the messages (messages.go), and last the disks (storage.go).
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,79 +17,52 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
+// MaxBytes bounds a report, so that three fit into a comment on GitHub, which has at most 65,536 characters. The topics
+// get what the other parts leave.
+const MaxBytes = 20_000
+
 // Plan is what a report shows.
 type Plan struct {
 	// Server and TopicPrefix tell the reports of several providers apart. Without a server, there is no heading.
 	Server, TopicPrefix string
 	// Storage is the zero value if the plan did not need the ledger.
-	Storage storagelimit.Overview
-	// Deleted are the names of the topics that the plan deletes, also to create them again.
-	Deleted  []string
+	Storage  storagelimit.Overview
+	Topics   []Topic
 	Problems []problem.Problem
+	// MayBeIncomplete is set if Terraform can have stopped before it planned every resource. Nothing tells a provider.
+	MayBeIncomplete bool
 }
 
-// Markdown returns the report. It begins with the verdict, and ends with a newline.
+// Markdown returns the report, which ends with a newline.
 func (p Plan) Markdown() string {
-	parts := []string{
-		p.heading(), "**" + p.verdict() + "**\n", fillTable(p.Storage), p.notes(), p.topicTable(), p.messages(),
-	}
-	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), "\n")
+	topics, causes := p.rankedTopics(), p.causes()
+	before := []string{p.heading(), p.firstLine(causes)}
+	after := []string{messages(causes), p.storage(), p.footer()}
+
+	room := MaxBytes - len(paragraphs(slices.Concat(before, after)...)) - len("\n\n")
+	return paragraphs(slices.Concat(before, []string{p.topicTables(topics, room)}, after)...)
 }
 
 func (p Plan) heading() string {
+	const most = 300
 	switch {
 	case p.Server == "":
 		return ""
 	case p.TopicPrefix == "":
-		return fmt.Sprintf("### Kafka at %s\n", code(p.Server))
+		return fmt.Sprintf("### Kafka at %s\n", code(clip(p.Server, most)))
 	}
-	return fmt.Sprintf("### Topics %s of Kafka at %s\n", code(p.TopicPrefix+"*"), code(p.Server))
+	return fmt.Sprintf("### Topics %s of Kafka at %s\n", code(clip(p.TopicPrefix, most)+"*"),
+		code(clip(p.Server, most)))
 }
 
-func (p Plan) verdict() string {
-	isRejected, fits := problem.HasError(p.Problems), p.Storage.IsEnforced && !p.Storage.IsExceeded
-	switch {
-	case isRejected && p.Storage.IsEnforced && !fits:
-		return "This plan does not fit."
-	case isRejected:
-		return "This plan is rejected."
-	case len(p.Problems) > 0 && fits:
-		return "This plan fits, with a warning."
-	case len(p.Problems) > 0:
-		return "This plan passes, with a warning."
-	case fits:
-		return "This plan fits."
+func (p Plan) footer() string {
+	if !p.MayBeIncomplete {
+		return ""
 	}
-	return "This plan passes."
+	return "<sub>If Terraform has stopped early, it has not planned every change.</sub>\n"
 }
 
-// messages lists the errors and then the warnings, each once and in a stable order.
-func (p Plan) messages() string {
-	problems := slices.Clone(p.Problems)
-	slices.SortFunc(problems, func(a, b problem.Problem) int {
-		// The full message of a cause is longer than its repetitions.
-		return cmp.Or(cmp.Compare(a.Severity, b.Severity), cmp.Compare(a.Title, b.Title),
-			cmp.Compare(len(b.Detail), len(a.Detail)), cmp.Compare(a.Detail, b.Detail))
-	})
-
-	var messages []string
-	for _, found := range problems {
-		label := "Warning"
-		if found.Severity == problem.Error {
-			label = "Error"
-		}
-		messages = append(messages, block(fmt.Sprintf("%s: %s\n%s", label, found.Title, found.Detail)))
-	}
-	return strings.Join(slices.Compact(messages), "\n")
-}
-
-func (p Plan) notes() string {
-	var notes strings.Builder
-	if slices.ContainsFunc(p.Storage.Disks, func(disk storagelimit.Fill) bool { return disk.IsScaled }) {
-		notes.WriteString("The limit of the disks is scaled up to `capacity_bytes`.\n")
-	}
-	for _, gap := range p.Storage.Gaps {
-		notes.WriteString(code(gap.What) + "\n")
-	}
-	return notes.String()
+// paragraphs joins the parts that are not empty, each of which ends with a newline.
+func paragraphs(parts ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "" }), "\n")
 }

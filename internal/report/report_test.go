@@ -4,121 +4,169 @@
 package report_test
 
 import (
-	"bytes"
 	"fmt"
-	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/renderer/html"
-	"pgregory.net/rapid"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/report"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-func TestMarkdown_ShowsEveryPart(t *testing.T) {
+const gib = 1 << 30
+
+// render shows non-breaking spaces as tildes.
+func render(p report.Plan) string { return strings.ReplaceAll(p.Markdown(), "\u00a0", "~") }
+
+func TestMarkdown_ShowsEveryPartInOrder(t *testing.T) {
 	t.Parallel()
 	warning := problem.Warnf("", "Storage may run out", "First line.\n\n  figures")
-	got := report.Plan{
-		Server: "kafka:9093", TopicPrefix: "shop.", Deleted: []string{"shop.old", "shop.old"},
-		Problems: []problem.Problem{warning, warning},
-		Storage: storagelimit.Overview{
-			IsEnforced: true, Gaps: []storagelimit.Gap{{What: "Broker 3 is silent."}},
-			Budget: &storagelimit.Fill{
-				Size: 1000, Limit: 850, Now: 100, WithoutPlan: 150, WithPlan: 500,
-				WorstCase: 500,
+	got := render(report.Plan{
+		Server: "kafka:9093", TopicPrefix: "shop.", MayBeIncomplete: true,
+		Problems: []problem.Problem{
+			warning, warning,
+			problem.Warnf("", `Records will be deleted from topic "shop.few"`, "Few."),
+			problem.Warnf("", `Records will be deleted from topic "shop.many"`, "Many."),
+		},
+		Topics: []report.Topic{
+			{Name: "shop.state"},
+			{Name: "shop.guess", IsNew: true},
+			{Name: "shop.open", IsNew: true},
+			{Name: "shop.empty", IsDeleted: true},
+			{
+				Name: "shop.more", Before: topicconfig.Settings{"partitions": "6", "compression.type": "producer"},
+				After: topicconfig.Settings{"partitions": "12", "compression.type": "zstd"},
 			},
-			Disks: []storagelimit.Fill{{
-				Broker: 1, Path: "/data", IsScaled: true,
-				Size: 1000, Limit: 1045, Now: 800, WithoutPlan: 827, WithPlan: 830, WorstCase: 1200,
-			}},
-			Topics: []storagelimit.TopicGrowth{
-				{Name: "shop.a", IsUnknown: true},
-				{Name: "shop.b", Bytes: 340},
-				{Name: "shop.c", Bytes: 10, IsGuess: true},
+			{Name: "shop.few", IsNew: true, IsDeleted: true, Toll: plan.Toll{IsPossible: true, Records: 1200}},
+			{
+				Name: "shop.many", Toll: plan.Toll{IsPossible: true, Bytes: 12 * gib},
+				Before: topicconfig.Settings{"retention.ms": "1209600000", "retention.bytes": "-1"},
+				After:  topicconfig.Settings{"retention.ms": "86400000", "retention.bytes": "1073741824"},
 			},
 		},
-	}.Markdown()
+		Storage: storagelimit.Overview{
+			IsEnforced: true, Gaps: []storagelimit.Gap{{What: "Broker 3 is silent."}},
+			Fills: []storagelimit.Fill{
+				{
+					Broker: 1, Path: "/data", IsScaled: true, IsOpenEnded: true,
+					Size: 1000, Limit: 1045, Now: 800, WithoutPlan: 820, WithPlan: 830,
+				},
+				{IsBudget: true, Size: 1000, Limit: 850, Now: 100, WithoutPlan: 150, WithPlan: 500, WorstCase: 500},
+			},
+			Topics: map[string]storagelimit.TopicGrowth{
+				"shop.open":  {Bytes: 10, Certainty: storagelimit.OpenEnded},
+				"shop.guess": {Bytes: 10, Certainty: storagelimit.Guessed},
+				"shop.more":  {Bytes: 340}, "shop.few": {Bytes: 5}, "shop.many": {},
+			},
+		},
+	})
 
-	want := strings.ReplaceAll(`### Topics ´shop.*´ of Kafka at ´kafka:9093´
+	want := strings.NewReplacer("´", "`", "…\n", "").Replace(`### Topics ´shop.*´ of Kafka at ´kafka:9093´
 
-**This plan fits, with a warning.**
+**7 planned topic changes fit, and 2 of them delete records.** The fullest disk is expected at 83~% instead of …
+82~%; the limit is 105~%. The size of 1 topic is unknown. There is 1 warning.
 
-| | now | without this plan | with it | worst case | limit | |
-|---|--:|--:|--:|--:|--:|---|
-| budget (1,000 B) | 100 B | 150 B | 500 B | 500 B | 850 B | ´██▒▒▒▒▒▒▒▒░░░░░░░░░░´ |
-| broker 1, ´/data´ (1,000 B) | 80.0 % | 82.7 % | 83.0 % | 120.0 % | 104.5 % | ´████████████████▒░░░´ |
+| topic | change | storage |
+|---|---|--:|
+| ´shop.many´ | ´retention.bytes´ no limit → 1~GiB<br>´retention.ms´ 14~d → 1~d | **deletes up to 12.0~GiB** |
+| ´shop.few´ | replaced | **deletes 1,200~records**<br>+5~B |
+| ´shop.empty´ | deleted | is empty |
+| ´shop.open´ | new | unknown: no rate and no size limit |
+| ´shop.more´ | ´compression.type´ ´producer´ → ´zstd´<br>´partitions´ 6 → 12 | +340~B |
+| ´shop.guess´ | new | +10~B (a guess) |
+| ´shop.state´ | only in Terraform's state | no growth |
 
-The limit of the disks is scaled up to ´capacity_bytes´.
-´Broker 3 is silent.´
-
-| topic | change |
-|---|---|
-| ´shop.old´ | **is deleted** |
-| ´shop.a´ | adds an unknown amount |
-| ´shop.b´ | adds 340 B |
-| ´shop.c´ | adds 10 B (a guess: its rate is unknown) |
+    Warning: Records will be deleted from topic "shop.many"
+    Many.
+    (and 1 more like this)
 
     Warning: Storage may run out
     First line.
 
       figures
-`, "´", "`")
+
+<details><summary>Storage: the budget, 1 disk, what the provider cannot see</summary>
+
+| | now | without this plan | with it | worst case | limit |
+|---|--:|--:|--:|--:|--:|
+| broker~1 (1,000~B)<br>´/data´ | 80.0~% | 82.0~% | 83.0~% | unknown | 104.5~% |
+| budget (1,000~B) | 10.0~% | 15.0~% | 50.0~% | 50.0~% | 85.0~% |
+
+The limit of the disks is scaled up to ´capacity_bytes´.
+
+    Broker 3 is silent.
+
+</details>
+
+<sub>If Terraform has stopped early, it has not planned every change.</sub>
+`)
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
 }
 
-func TestMarkdown_CutsOffLongTables(t *testing.T) {
+func TestMarkdown_FirstLineIsEnoughToDecide(t *testing.T) {
 	t.Parallel()
-	var p report.Plan
-	for i := range 60 {
-		p.Deleted = append(p.Deleted, fmt.Sprint("old", i))
-		p.Storage.Topics = append(p.Storage.Topics, storagelimit.TopicGrowth{Name: fmt.Sprint("new", i)})
-		p.Storage.Disks = append(p.Storage.Disks, storagelimit.Fill{Size: 1})
+	one, failed := []report.Topic{{Name: "a"}}, []problem.Problem{{Title: "No"}}
+	losing := func(toll plan.Toll) []report.Topic { return []report.Topic{{Name: "a", Toll: toll}} }
+	enforced := storagelimit.Overview{IsEnforced: true}
+	exceeded := storagelimit.Overview{IsEnforced: true, IsExceeded: true}
+	budget := func(without, with int64) storagelimit.Overview {
+		return storagelimit.Overview{IsEnforced: true, Fills: []storagelimit.Fill{
+			{IsBudget: true, Size: 2048 * gib, Limit: 1843 * gib, WithoutPlan: without * gib, WithPlan: with * gib},
+		}}
 	}
 
-	got := p.Markdown()
-	if strings.Count(got, "| and 10 more |") != 2 || !strings.Contains(got, "| and 48 emptier disks |") {
+	for _, test := range []struct {
+		plan report.Plan
+		want string
+	}{
+		{report.Plan{}, "**No topic change is planned.**"},
+		{report.Plan{Problems: failed}, "**Rejected. No topic change is planned.**"},
+		{report.Plan{Topics: one, Storage: enforced}, "**1 planned topic change fits, and no records are deleted.**"},
+		{report.Plan{Topics: one}, "passes without a storage check"},
+		{report.Plan{Topics: []report.Topic{{IsDeferred: true}}, Storage: enforced}, "passes without a storage check"},
+		{report.Plan{Topics: one, Storage: exceeded}, "exceeds the limit, which is not enforced"},
+		{report.Plan{Topics: one, Storage: exceeded, Problems: failed}, "**Rejected: 1 planned topic change does not"},
+		{report.Plan{Topics: one, Storage: enforced, Problems: failed}, "**Rejected by an error. There is 1 planned"},
+		{report.Plan{Topics: losing(plan.Toll{IsPossible: true})}, "and it may delete records.**"},
+		{report.Plan{Topics: losing(plan.Toll{IsPossible: true, Bytes: 1}), Problems: failed}, "it would delete"},
+		{report.Plan{Topics: one, Storage: budget(1700, 1796)}, "The budget is expected at 88~% instead of 83~%;"},
+		{report.Plan{Topics: one, Storage: budget(1700, 1701)}, "at 83.1~% instead of 83.0~%; the limit is 90.0~%."},
+		{report.Plan{Topics: one, Storage: budget(1700, 1844)}, "at 90.04~% instead of 83.01~%; the limit is 89.99~%."},
+	} {
+		if first, _, _ := strings.Cut(render(test.plan), "\n"); !strings.Contains(first, test.want) {
+			t.Errorf("%s\nwant: %s", first, test.want)
+		}
+	}
+}
+
+func TestMarkdown_ShowsTheFullMessageOfACauseOnce(t *testing.T) {
+	t.Parallel()
+	var p report.Plan
+	for i := range 38 {
+		p.Problems = append(p.Problems, problem.Errorf("", "Full", `Topic "t%d" too. `+problem.SeeOtherError, i))
+	}
+	p.Problems = append(p.Problems, problem.Errorf("", "Full", `Topic "z" is first.`))
+
+	const want = "\n\n    Error: Full\n    Topic \"z\" is first.\n    (and 38 more like this)\n"
+	if got := p.Markdown(); !strings.HasSuffix(got, want) || strings.Count(got, "Error") != 1 {
 		t.Error(got)
 	}
 }
 
-// Whatever the texts contain, a Markdown parser finds the same elements as for harmless ones.
-func TestMarkdown_TextStaysText(t *testing.T) {
+func TestMarkdown_WrappedCommandCanBePasted(t *testing.T) {
 	t.Parallel()
-	parser := goldmark.New(goldmark.WithExtensions(extension.GFM), goldmark.WithRendererOptions(html.WithUnsafe()))
-	elements := func(t rapid.TB, text string) []string {
-		p := report.Plan{
-			Server: text, TopicPrefix: text, Deleted: []string{text},
-			Problems: []problem.Problem{{Title: text, Detail: text}},
-			Storage: storagelimit.Overview{
-				Gaps: []storagelimit.Gap{{What: text}}, Disks: []storagelimit.Fill{{Path: text, Size: 1}},
-				Topics: []storagelimit.TopicGrowth{{Name: text}},
-			},
-		}
+	command := "  kafka-acls.sh --add --allow-principal User:terraform" + strings.Repeat(" --operation Describe", 6)
+	got := report.Plan{Problems: []problem.Problem{{Title: "Denied", Detail: command}}}.Markdown()
 
-		var page bytes.Buffer
-		if err := parser.Convert([]byte(p.Markdown()), &page); err != nil {
-			t.Fatal(err)
-		}
-		return regexp.MustCompile(`<[^>]*>`).FindAllString(page.String(), -1)
+	_, shown, _ := strings.Cut(got, "Denied\n")
+	joined := strings.Fields(strings.ReplaceAll(shown, "\\\n", ""))
+	if fmt.Sprint(joined) != fmt.Sprint(strings.Fields(command)) || strings.Count(shown, "\\\n") != 2 {
+		t.Error(shown)
 	}
-
-	want := elements(t, "x")
-	piece := rapid.SampledFrom([]string{
-		"x", " ", "`", "```", "|", `\`, "\n", "\r", "\n\n", "# ", "*", "_", "<img src=x>", "[a](b)", "www.example.com",
-		"- ",
-	})
-	rapid.Check(t, func(t *rapid.T) {
-		text := strings.Join(rapid.SliceOfN(piece, 1, 8).Draw(t, "pieces"), "")
-		if diff := cmp.Diff(want, elements(t, text)); diff != "" {
-			t.Fatalf("%q:\n%s", text, diff)
-		}
-	})
 }

@@ -196,7 +196,7 @@ func TestCheck_VerdictInEitherOrder(t *testing.T) {
 					t.Errorf("%q, want %q with %q:\n%s", got, s.want, s.wantText, detail)
 				}
 
-				review := storagelimit.NewReview(ledger, nil)
+				review := storagelimit.NewReview(ledger, nil, problem.HasError(problems))
 				if s.want == rejected && (!review.Exceeded || review.Headroom > 0) {
 					t.Errorf("the review disagrees: %s", review.Summary())
 				}

@@ -7,25 +7,12 @@ import (
 	"math"
 	"math/big"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 )
 
-// Verdict is the outcome of a plan.
-type Verdict int
-
-// The verdicts, from best to worst.
-const (
-	Fits Verdict = iota
-	FitsWithWarning
-	Rejected
-)
-
 // Review is the outcome of a whole plan, for other modules and for the people who approve it.
 type Review struct {
-	// Verdict is what the topic resources would report.
-	Verdict Verdict
 	// Limit is the budget, or else the sum of the disks' limits. Under measured accounting, it includes what a small
 	// plan may add.
 	Limit Limit
@@ -45,10 +32,11 @@ type Review struct {
 	tightest *constraint // the disk that limits the headroom, if it is not the budget
 }
 
-// NewReview sums up a ledger to which all changes were added. Released topics will be deleted.
-func NewReview(l *Ledger, released []string) Review {
+// NewReview sums up a ledger to which all changes were added. Released topics will be deleted. isRejected is set if
+// the changes have an error under [Enforcement.Failing].
+func NewReview(l *Ledger, released []string, isRejected bool) Review {
 	r := Review{
-		Verdict: l.verdict(), Limit: l.limit(), Live: l.current.exact(), PeakPartitions: l.partitions.expected.value(),
+		Limit: l.limit(), Live: l.current.exact(), PeakPartitions: l.partitions.expected.value(),
 		PeakReplicasPerBroker: l.mostReplicas(), ledger: l, released: map[string]bool{},
 	}
 	for _, name := range released {
@@ -66,36 +54,12 @@ func NewReview(l *Ledger, released []string) Review {
 	r.Final, r.Peak, r.Unreserved = final.exact(), peak.exact(), unreserved.exact()
 
 	isOverLimit := r.Limit.Exists() && peak.leftOf(r.Limit.Bytes) < 0
-	r.Exceeded = r.Verdict == Rejected || isOverLimit
+	r.Exceeded = isRejected || isOverLimit
 	if r.Limit.Exists() && !r.Exceeded {
 		r.Headroom, r.tightest = l.headroom()
 		r.Headroom = min(r.Headroom, peak.leftOf(r.Limit.Bytes)) // the limit omits brokers that do not report
 	}
 	return r
-}
-
-// verdict checks every planned topic as its resource would if the limit is enforced.
-func (l *Ledger) verdict() Verdict {
-	enforcement := Error
-	if l.settings.Enforcement == Strict {
-		enforcement = Strict
-	}
-
-	verdict, repeats := Fits, &problem.Repeats{}
-	for name, b := range l.bookings {
-		if b.change.Topic == "" {
-			continue
-		}
-
-		problems := Checker{Ledger: l, Enforcement: enforcement, Repeats: repeats, Subject: name}.Check(name)
-		if problem.HasError(problems) {
-			return Rejected
-		}
-		if len(problems) > 0 {
-			verdict = FitsWithWarning
-		}
-	}
-	return verdict
 }
 
 // limit is the most that the topics of the total may store or reserve.

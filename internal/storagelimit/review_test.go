@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
@@ -22,8 +23,8 @@ func review(settings storagelimit.Settings, planned map[string]int64) storagelim
 	for name, gibibytes := range planned {
 		changes = append(changes, change(name, reserving(gibibytes*gib), 0))
 	}
-	ledger, _ := eventStreams(live).plan(settings, changes...)
-	return storagelimit.NewReview(ledger, nil)
+	ledger, problems := eventStreams(live).plan(settings, changes...)
+	return storagelimit.NewReview(ledger, nil, problem.HasError(problems))
 }
 
 func TestReview_Summary(t *testing.T) {
@@ -58,7 +59,7 @@ func TestReview_HeadroomIsAnEvenlySpreadTopicThatPasses(t *testing.T) {
 	f := small().with("old", timed(21), 10*mib, 3*day).placed("hot", sized(1, 1, 126), 130*mib, 0)
 	for _, settings := range []storagelimit.Settings{reserved, measured} {
 		ledger, _ := f.plan(settings)
-		review := storagelimit.NewReview(ledger, nil)
+		review := storagelimit.NewReview(ledger, nil, false)
 		if !strings.Contains(review.Summary(), "left until broker 0 reaches its limit") {
 			t.Error(review.Summary())
 		}
@@ -78,7 +79,7 @@ func TestReview_UnreservedBytesAloneDoNotExceedTheLimit(t *testing.T) {
 	t.Parallel()
 	ledger, _ := small().idle("old", timed(7), 270*mib).plan(reserved)
 
-	if r := storagelimit.NewReview(ledger, nil); r.Exceeded || r.Headroom != 0 {
+	if r := storagelimit.NewReview(ledger, nil, false); r.Exceeded || r.Headroom != 0 {
 		t.Errorf("exceeded: %t, headroom: %d; want false and 0", r.Exceeded, r.Headroom)
 	}
 }

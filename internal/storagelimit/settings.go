@@ -5,6 +5,7 @@ package storagelimit
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
@@ -55,6 +56,30 @@ func (e Enforcement) Tighten(problems []problem.Problem) []problem.Problem {
 		if p.Severity == problem.Warning {
 			problems[i].Severity, problems[i].Detail = problem.Error, p.Detail+"\n"+howToRelax
 		}
+	}
+	return problems
+}
+
+// Failing returns the level that fails what e objects to.
+func (e Enforcement) Failing() Enforcement {
+	if e.WeakerThan(Error) {
+		return Error
+	}
+	return e
+}
+
+// Relax returns what e leaves of the problems that [Enforcement.Failing] has found.
+func (e Enforcement) Relax(problems []problem.Problem) []problem.Problem {
+	switch e {
+	case Off:
+		return nil
+	case Warn:
+		problems = slices.Clone(problems)
+		for i, p := range problems {
+			problems[i].Severity = max(p.Severity, problem.Warning)
+			problems[i].Detail = strings.TrimSuffix(p.Detail, "\n"+howToOverride)
+		}
+	case Strict, Error:
 	}
 	return problems
 }

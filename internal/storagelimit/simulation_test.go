@@ -48,7 +48,7 @@ func TestSimulation_VerdictsMatchWhatHappens(t *testing.T) {
 	t.Logf("damaged evidence:\n%s", damaged)
 	checkVerdicts(t, clean.verdicts, sequences)
 
-	rejectedWithRoom := func(all tally) float64 { return all.verdicts[hadRoom].percent(storagelimit.Rejected) }
+	rejectedWithRoom := func(all tally) float64 { return all.verdicts[hadRoom].percent(withError) }
 	if rejectedWithRoom(damaged) > rejectedWithRoom(clean)+1 {
 		t.Error("damage rejects over 1 % more of the plans with clear room")
 	}
@@ -57,16 +57,16 @@ func TestSimulation_VerdictsMatchWhatHappens(t *testing.T) {
 func checkVerdicts(t *testing.T, counts map[outcome]verdictCounts, sequences int) {
 	t.Helper()
 	roomy, overfills := counts[hadRoom], counts[filled].all()+counts[filledByBlindSpot].all()
-	if roomy.percent(storagelimit.Rejected) > 1 || roomy.percent(storagelimit.FitsWithWarning) > 5 {
+	if roomy.percent(withError) > 1 || roomy.percent(withWarning) > 5 {
 		t.Error("of the plans with clear room, more than 1 % are rejected or more than 5 % warned")
 	}
-	if counts[filled].percent(storagelimit.Fits) > 1 {
+	if counts[filled].percent(silent) > 1 {
 		t.Error("of the overfills outside the blind spots, more than 1 % pass silently")
 	}
-	if percent(counts[filled][storagelimit.Fits]+counts[filledByBlindSpot][storagelimit.Fits], overfills) > 30 {
+	if percent(counts[filled][silent]+counts[filledByBlindSpot][silent], overfills) > 30 {
 		t.Error("of all overfills, more than 30 % pass silently")
 	}
-	if counts[tooManyReplicas].percent(storagelimit.Fits) > 1 { // the apply stops these when it chooses the brokers
+	if counts[tooManyReplicas].percent(silent) > 1 { // the apply stops these when it chooses the brokers
 		t.Error("of the plans that exceed a partition limit, more than 1 % pass silently")
 	}
 	if counts[filled].all() < sequences/20 || counts[tooManyReplicas].all() == 0 || roomy.all() < sequences {
@@ -76,7 +76,7 @@ func checkVerdicts(t *testing.T, counts map[outcome]verdictCounts, sequences int
 
 // trial is the verdict on a plan, and what happens if it is applied.
 type trial struct {
-	verdict storagelimit.Verdict
+	verdict planVerdict
 	outcome outcome
 	// culprit is only set for a silent overfill.
 	culprit blindSpot
@@ -86,7 +86,7 @@ type trial struct {
 
 func (t trial) overfills() bool { return t.outcome == filled || t.outcome == filledByBlindSpot }
 
-func (t trial) isSilentOverfill() bool { return t.overfills() && t.verdict == storagelimit.Fits }
+func (t trial) isSilentOverfill() bool { return t.overfills() && t.verdict == silent }
 
 // tally counts trials.
 type tally struct {
@@ -110,8 +110,8 @@ func (all tally) String() string {
 	var text strings.Builder
 	for _, what := range slices.Sorted(maps.Keys(all.verdicts)) {
 		counts := all.verdicts[what]
-		fmt.Fprintf(&text, "%-50s %5d rejected %5d warned %5d silent\n", what, counts[storagelimit.Rejected],
-			counts[storagelimit.FitsWithWarning], counts[storagelimit.Fits])
+		fmt.Fprintf(&text, "%-50s %5d rejected %5d warned %5d silent\n", what, counts[withError],
+			counts[withWarning], counts[silent])
 	}
 	for _, spot := range slices.Sorted(maps.Keys(all.culprits)) {
 		fmt.Fprintf(&text, "  %-76s %5d silent\n", spot, all.culprits[spot])
@@ -128,26 +128,35 @@ func casesOr(t *testing.T, fallback int) int {
 	return cases
 }
 
-type verdictCounts [storagelimit.Rejected + 1]int
+// planVerdict is the worst message of a plan.
+type planVerdict int
+
+const (
+	silent planVerdict = iota
+	withWarning
+	withError
+)
+
+type verdictCounts [withError + 1]int
 
 func (c verdictCounts) all() int {
-	return c[storagelimit.Fits] + c[storagelimit.FitsWithWarning] + c[storagelimit.Rejected]
+	return c[silent] + c[withWarning] + c[withError]
 }
 
-func (c verdictCounts) percent(verdict storagelimit.Verdict) float64 {
+func (c verdictCounts) percent(verdict planVerdict) float64 {
 	return percent(c[verdict], c.all())
 }
 
 func percent(part, whole int) float64 { return 100 * float64(part) / float64(max(whole, 1)) }
 
-func verdictOf(problems []problem.Problem) storagelimit.Verdict {
+func verdictOf(problems []problem.Problem) planVerdict {
 	switch {
 	case problem.HasError(problems):
-		return storagelimit.Rejected
+		return withError
 	case len(problems) > 0:
-		return storagelimit.FitsWithWarning
+		return withWarning
 	}
-	return storagelimit.Fits
+	return silent
 }
 
 // outcome is what really happens if a plan is applied.
@@ -296,7 +305,7 @@ func (s *sequence) calls(planned []*simulatedTopic) []storagelimit.Proposal {
 }
 
 // decide returns the verdict of a plan, and the ledger that its apply would have.
-func (s *sequence) decide(planned []*simulatedTopic) (storagelimit.Verdict, *storagelimit.Ledger, []problem.Problem) {
+func (s *sequence) decide(planned []*simulatedTopic) (planVerdict, *storagelimit.Ledger, []problem.Problem) {
 	f, calls := s.report(), s.calls(planned)
 	for i, call := range calls {
 		if len(call.States) > 0 {
@@ -358,9 +367,6 @@ func (s *sequence) step(t *testing.T, name string) (without, with trial) {
 	if again, _, shuffled := s.decide(planned); again != verdict {
 		t.Errorf("%s: the verdict depends on the order:\n%v\n%v", name, problems, shuffled)
 	}
-	if review := storagelimit.NewReview(ledger, nil); review.Verdict != verdict {
-		t.Errorf("%s: the data source says %v, and the resources %v", name, review.Verdict, problems)
-	}
 
 	for _, p := range problems {
 		named := topicName.FindAllString(p.Detail, -1)
@@ -373,11 +379,11 @@ func (s *sequence) step(t *testing.T, name string) (without, with trial) {
 	placement := *s.source
 	after := s.apply(planned, ledger)
 	without, with = s.try(after, planned, verdict), s.tryDamaged(planned, pick(s.damage, damageKinds...), placement)
-	if without.overfills() && verdict == storagelimit.Rejected {
+	if without.overfills() && verdict == withError {
 		s.checkDamageHidesNothing(t, name, planned, placement)
 	}
 
-	if verdict != storagelimit.Rejected {
+	if verdict != withError {
 		s.world = after
 	}
 	s.play(1+s.random.Int64N(72), nil)
@@ -411,7 +417,7 @@ func (s *sequence) tryDamaged(planned []*simulatedTopic, kind damageKind, placem
 	return twin.try(twin.apply(planned, ledger), planned, verdict)
 }
 
-func (s *sequence) try(after *world, planned []*simulatedTopic, verdict storagelimit.Verdict) trial {
+func (s *sequence) try(after *world, planned []*simulatedTopic, verdict planVerdict) trial {
 	blind := after.blindSpots(planned)
 	result := trial{verdict: verdict, outcome: s.judge(after, blind)}
 	if result.outcome == filledByBlindSpot && result.isSilentOverfill() {

@@ -16,7 +16,6 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
 const weekHours, pastHours, futureHours = 7 * 24, 14 * 24, 30 * 24
@@ -74,12 +73,12 @@ func TestSimulation_HourlyTraffic(t *testing.T) {
 			t.Log(got)
 
 			for name, figure := range map[string]struct{ got, most float64 }{
-				"overfills pass silently": {got.overfills.percent(storagelimit.Fits), bounds[kind].silent},
+				"overfills pass silently": {got.overfills.percent(silent), bounds[kind].silent},
 				"overfills come without notice": {
 					percent(got.unnoticed, got.overfills.all()),
 					bounds[kind].missed,
 				},
-				"plans with room are rejected":       {got.roomy.percent(storagelimit.Rejected), bounds[kind].rejected},
+				"plans with room are rejected":       {got.roomy.percent(withError), bounds[kind].rejected},
 				"nights under 75 % have an alarm":    {got.roomyNights.percent(), bounds[kind].roomyAlarms},
 				"nights at 75 to 82 % have an alarm": {got.nearNights.percent(), bounds[kind].nearAlarms},
 			} {
@@ -122,7 +121,7 @@ func playTraffic(sources []trafficSource, kind, plans int) (result trafficResult
 	r := rand.New(rand.NewPCG(52, 1))
 	for i := range plans {
 		trial, isUsable := newTrafficTrial(r, sources, kind)
-		isSilent := trial.verdict == storagelimit.Fits
+		isSilent := trial.verdict == silent
 
 		switch {
 		case !isUsable:
@@ -147,8 +146,8 @@ func (r trafficResult) String() string {
 	return fmt.Sprintf("%d overfills: %.1f %% silent, %.1f %% without a day's notice; "+
 		"%d under 75 %%: %.1f %% rejected, %.1f %% warned; "+
 		"alarms on %.1f %% of their nights, and %.1f %% at 75 to 82 %%",
-		r.overfills.all(), r.overfills.percent(storagelimit.Fits), percent(r.unnoticed, r.overfills.all()),
-		r.roomy.all(), r.roomy.percent(storagelimit.Rejected), r.roomy.percent(storagelimit.FitsWithWarning),
+		r.overfills.all(), r.overfills.percent(silent), percent(r.unnoticed, r.overfills.all()),
+		r.roomy.all(), r.roomy.percent(withError), r.roomy.percent(withWarning),
 		r.roomyNights.percent(), r.nearNights.percent())
 }
 
@@ -224,7 +223,7 @@ func excerpt(r *rand.Rand, series []float64, hourOfWeek int) []float64 {
 type trafficTrial struct {
 	after       *world // with the plan applied
 	peakPercent float64
-	verdict     storagelimit.Verdict
+	verdict     planVerdict
 }
 
 // newTrafficTrial returns false if the disk is over its limit before the plan.

@@ -29,6 +29,15 @@ func (s Settings) Explain(key string, isOverride bool) string {
 	return key + " = " + text + " (the cluster's default)"
 }
 
+// Readable returns a duration, a size or a special value in words, or "" for any other setting.
+func (s Settings) Readable(key string) string {
+	n, err := s.Integer(key)
+	if err != nil {
+		return ""
+	}
+	return readable(key, n)
+}
+
 // formatValue formats a value with its readable form, as in "604800000 (7 d)".
 func formatValue(key string, n int64) string {
 	text := strconv.FormatInt(n, 10)

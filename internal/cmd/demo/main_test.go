@@ -23,7 +23,9 @@ func TestDemo(t *testing.T) {
 	rest := out.String()
 	for _, want := range []string{
 		"Error: Storage limit", "1,843 GiB", "\n  + \"retention.bytes\" = ",
-		"Plan: 3 to add, 0 to change, 0 to destroy.", "**This plan fits.**", "| `billing.invoices` | adds ",
+		"Plan: 3 to add, 0 to change, 0 to destroy.", "**3 planned topic changes fit,",
+		"at 89.95\u00a0% instead of 85.24\u00a0%",
+		"| `billing.invoices` | new | +",
 		"Apply complete! Resources: 3 added",
 	} {
 		_, after, found := strings.Cut(rest, want)
