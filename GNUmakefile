@@ -18,7 +18,7 @@ BINARY = terraform-provider-kafkastorage_v$(VERSION)$(shell go env GOEXE)
 
 # The same source and Go version give the same binary, so the checksum in a lock file is valid on other machines.
 # These settings are part of Go's cache key, so the other targets use them too, and compile nothing a second time.
-SHARE_BUILD := build install mirror demo bench test test-quick
+SHARE_BUILD := build install mirror demo sandbox bench test test-quick
 $(SHARE_BUILD): export CGO_ENABLED := 0
 $(SHARE_BUILD): export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 install mirror: flags := -buildvcs=false -ldflags '-s -w -X main.version=$(VERSION)'
@@ -92,8 +92,13 @@ test-kafka-%:
 demo:
 	@.ci/terraform any go run ./internal/cmd/demo
 
+PORT := 19192
+
+sandbox:
+	@go run ./internal/cmd/sandbox -port $(PORT)
+
 bench:
 	@.ci/terraform any go run ./internal/cmd/bench $(ARGS)
 
-.PHONY: default build install mirror uninstall fmt lint generate figures messages demo bench
+.PHONY: default build install mirror uninstall fmt lint generate figures messages demo sandbox bench
 .PHONY: test test-quick test-race test-versions test-oldest test-newest test-tofu test-tofu-1.11

@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package kafkatest provides Kafka clusters for tests, the demo and the benchmark.
+// Package kafkatest provides Kafka clusters for tests, the demo, the sandbox and the benchmark.
 //
 // [StartFake] runs franz-go's fake cluster in the process. It accepts almost any request, so broker validation is
 // tested with [StartReal] or [SharedReal], which run Apache Kafka in KRaft or ZooKeeper mode as a Java process on

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -27,6 +28,8 @@ import (
 type FakeOptions struct {
 	// Brokers is the number of brokers; 0 means 3.
 	Brokers int
+	// Port is the port of the first broker; 0 means a free one, as for all others.
+	Port int
 	// ClusterID replaces kfake's constant cluster ID.
 	ClusterID string
 	// Version limits the supported requests to those of a release such as "3.8". With Config, it also limits the tiered
@@ -60,6 +63,18 @@ func EventStreamsFake() FakeOptions {
 	}}
 }
 
+// TieredFake returns Kafka's defaults, with tiered storage enabled.
+func TieredFake() FakeOptions {
+	return FakeOptions{
+		Config: map[string]string{"log.retention.ms": "604800000", "log.segment.bytes": "1073741824"},
+		Shown: map[string]string{
+			"remote.log.storage.system.enable":    "true",
+			"log.retention.check.interval.ms":     "300000",
+			"remote.log.manager.task.interval.ms": "30000",
+		},
+	}
+}
+
 // Fake is an in-process cluster. It speaks the Kafka protocol but validates little, so tests of rejections need a real
 // broker.
 type Fake struct {
@@ -69,6 +84,7 @@ type Fake struct {
 	brokerConfig  map[string]string
 	topicSettings map[string]FakeSetting
 	wire          *wire
+	simulation    atomic.Pointer[simulation]
 
 	mu       sync.Mutex
 	requests []Request
@@ -110,7 +126,8 @@ func NewFake(options FakeOptions) (*Fake, error) {
 		completed := !options.BareCreations && f.completeCreate(request, response)
 		shown := completeDescribe(options.Shown, request, response)
 		broker := int32(slices.Index(addresses, address))
-		return f.addMessage(response) || f.completeDisks(broker, response) || completed || shown
+		simulated := f.completeTraffic(request, response)
+		return f.addMessage(response) || f.completeDisks(broker, response) || completed || shown || simulated
 	}
 
 	// Control functions for a specific request run first, so those that respond must record the request themselves.
@@ -128,9 +145,11 @@ func NewFake(options FakeOptions) (*Fake, error) {
 }
 
 func (o FakeOptions) kfakeOptions(wire *wire) ([]kfake.Opt, error) {
+	ports := make([]int, cmp.Or(o.Brokers, 3))
+	ports[0] = o.Port
+
 	opts := append([]kfake.Opt{
-		kfake.NumBrokers(cmp.Or(o.Brokers, 3)), kfake.DefaultNumPartitions(1),
-		kfake.ListenFn(withLatency(wire.listen, o.Delay)),
+		kfake.Ports(ports...), kfake.DefaultNumPartitions(1), kfake.ListenFn(withLatency(wire.listen, o.Delay)),
 	}, o.Options...)
 	if o.ClusterID != "" {
 		opts = append(opts, kfake.ClusterID(o.ClusterID))

@@ -325,7 +325,7 @@ func (c *wireConn) readFrame() error {
 func needsCompletion(request kmsg.Request) bool {
 	switch r := request.(type) {
 	case *kmsg.CreateTopicsRequest, *kmsg.CreatePartitionsRequest, *kmsg.IncrementalAlterConfigsRequest,
-		*kmsg.DescribeLogDirsRequest:
+		*kmsg.DescribeLogDirsRequest, *kmsg.ListOffsetsRequest:
 		return true
 	case *kmsg.DescribeConfigsRequest:
 		return len(r.Resources) > 0 && r.Resources[0].ResourceType == kmsg.ConfigResourceTypeBroker

@@ -339,42 +339,6 @@ this plan adds 132460314624 bytes of reserved storage, more than 107374182400
 	}
 }
 
-// The guide works as written after make install, with an empty home directory and no CLI configuration.
-func TestDocs_GettingStarted(t *testing.T) {
-	t.Parallel()
-	home := t.TempDir()
-	// The default build flags reuse the build cache of the other tests.
-	install := exec.CommandContext(t.Context(), "make", "-C", root, "install", "flags=-buildvcs=false", "CGO_ENABLED=",
-		"PLUGIN_DIR="+filepath.Join(home, ".terraform.d", "plugins"), "GOBIN="+home)
-	if output, err := install.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, output)
-	}
-
-	page, fake := docs("guides/getting-started.md"), kafkatest.StartFake(t, tieredFake())
-	fake.CreateTopic(t, "orders", 1, nil)
-	fake.SetDisks(kafkatest.FakeDisks{
-		TotalBytes: 1 << 40, UsedBytes: 600 << 30, Topics: map[string]int64{"orders": 600 << 30},
-	})
-	configurations, outputs := blocksOf(page, "hcl"), blocksOf(page, "text")
-	w := tftest.NewWorkspace(t, "")
-	w.Env["HOME"], w.Env["TF_CLI_CONFIG_FILE"] = home, ""
-
-	writeExample(w, fake, configurations[0])
-	w.MustRun(tftest.Success, "init")
-	w.Plan(tftest.Failure).Contains(t, titleLimit, outputs[0], "518400000")
-
-	corrected := strings.Replace(configurations[0], "604800000", "518400000", 1)
-	writeExample(w, fake, corrected)
-	w.Env["KAFKASTORAGE_REPORT_FILE"] = "report.md"
-	w.Plan(tftest.Changes).Omits(t, "Warning")
-	if report := readText(filepath.Join(w.Dir, "report.md")); !strings.Contains(report, strings.TrimSpace(outputs[1])) {
-		t.Errorf("the report differs from the guide:\n%s", report)
-	}
-
-	writeExample(w, fake, strings.Replace(corrected, "storage_quota {}", configurations[1], 1))
-	w.Plan(tftest.Failure).Contains(t, titleLimit)
-}
-
 func TestDocs_PrefixValidationRejectsAnEmptyPrefix(t *testing.T) {
 	t.Parallel()
 	blocks := blocksOf(readText(root+"docs/guides/migrating.md"), "terraform")

@@ -25,6 +25,8 @@ func TestMain(m *testing.M) { tftest.Main(func() int { return kafkatest.Main(m) 
 
 var providerBlock, plainKafka, unknownUntilApply = tftest.ProviderBlock, tftest.PlainKafka, tftest.UnknownUntilApply
 
+var tieredFake = kafkatest.TieredFake
+
 // factories serve the provider inside the test process.
 var factories = map[string]func() (tfprotov6.ProviderServer, error){
 	"kafkastorage": func() (tfprotov6.ProviderServer, error) { return server.New(provider.New("test")()), nil },
@@ -76,18 +78,6 @@ func tiered(topic, body string) string {
 // removedBlock returns a removed block with destroy = false.
 func removedBlock(address string) string {
 	return fmt.Sprintf("removed {\n  from = %s\n  lifecycle {\n    destroy = false\n  }\n}\n", address)
-}
-
-// tieredFake describes a cluster with Kafka's defaults and tiered storage enabled.
-func tieredFake() kafkatest.FakeOptions {
-	return kafkatest.FakeOptions{
-		Config: map[string]string{"log.retention.ms": "604800000", "log.segment.bytes": "1073741824"},
-		Shown: map[string]string{
-			"remote.log.storage.system.enable":    "true",
-			"log.retention.check.interval.ms":     "300000",
-			"remote.log.manager.task.interval.ms": "30000",
-		},
-	}
 }
 
 // alter changes a topic's settings outside Terraform.
