@@ -75,7 +75,7 @@ test-race:
 	@.ci/terraform any .ci/test -tags= -run '^Test($(tests))' ./internal/provider ./internal/accounts
 
 # Runs the tests that depend on a version: on the oldest and newest Terraform, on OpenTofu, and on older Kafka.
-test-versions: test-oldest test-newest test-tofu test-tofu-1.11 test-kafka-2.4.1 test-kafka-3.6.2
+test-versions: test-oldest test-newest test-tofu test-tofu-1.11 test-kafka-2.2.1 test-kafka-2.4.1 test-kafka-3.6.2
 
 test-oldest test-newest: tests := -skip '^TestDocs|^TestConnection'
 test-tofu test-tofu-1.11: tests := \

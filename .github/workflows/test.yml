@@ -37,7 +37,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        version: [oldest, newest, tofu, tofu-1.11, kafka-2.4.1, kafka-3.6.2]
+        version: [oldest, newest, tofu, tofu-1.11, kafka-2.2.1, kafka-2.4.1, kafka-3.6.2]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

@@ -60,17 +60,21 @@ func aclCreation(acl access.ACL) kmsg.CreateACLsRequestCreation {
 	return creation
 }
 
-func aclFilter(acl access.ACL) kmsg.DeleteACLsRequestFilter {
+// aclFilters returns exact filters, because Kafka 2.2 rejects one that only leaves the pattern type open.
+func aclFilters(acl access.ACL) []kmsg.DeleteACLsRequestFilter {
 	creation := aclCreation(acl)
 	filter := kmsg.DeleteACLsRequestFilter{
 		Principal: &creation.Principal, Host: &creation.Host, PermissionType: creation.PermissionType,
 		ResourceType: creation.ResourceType, ResourceName: &creation.ResourceName,
 		ResourcePatternType: creation.ResourcePatternType, Operation: creation.Operation,
 	}
-	if acl.Type == access.Cluster {
-		filter.ResourcePatternType = kmsg.ACLResourcePatternTypeAny
+	if acl.Type != access.Cluster {
+		return []kmsg.DeleteACLsRequestFilter{filter}
 	}
-	return filter
+
+	prefixed := filter
+	prefixed.ResourcePatternType = kmsg.ACLResourcePatternTypePrefixed
+	return []kmsg.DeleteACLsRequestFilter{filter, prefixed}
 }
 
 // describeACLs lists the ACLs of an identity, or all ACLs if it is nil. It omits unknown resource types and operations.
@@ -132,7 +136,7 @@ func (a *ACLs) sendCreate(ctx context.Context, acls []access.ACL) error {
 func (a *ACLs) sendDelete(ctx context.Context, acls []access.ACL) error {
 	request := kmsg.NewPtrDeleteACLsRequest()
 	for _, acl := range acls {
-		request.Filters = append(request.Filters, aclFilter(acl))
+		request.Filters = append(request.Filters, aclFilters(acl)...)
 	}
 
 	response, broker, err := sendRequest[*kmsg.DeleteACLsResponse](ctx, a.conn, request)

@@ -15,6 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kversion"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -27,6 +28,8 @@ type Capabilities struct {
 	ZooKeeper bool
 	// KRaft is set if the broker reports a metadata.version, as all KRaft brokers do from 3.3 on.
 	KRaft bool
+	// Lacks follows from the requests that the broker supports, so it is also known if the version is not.
+	Lacks []plan.Feature
 	// TieredStorage is a broker's remote.log.storage.system.enable. The controller's value is the decisive one, but no
 	// request reads it, and the two should match.
 	TieredStorage topicconfig.Support
@@ -81,6 +84,7 @@ func (c *ClusterReader) readCapabilities(ctx context.Context) (Capabilities, err
 	}
 
 	known := versionOf(versions, snapshot.Declared)
+	known.Lacks = missingFeatures(versions)
 	switch values[tieringEnable] {
 	case "true":
 		known.TieredStorage = topicconfig.SupportOn
@@ -145,6 +149,29 @@ func describeBroker(
 	}
 
 	return values, nil
+}
+
+// missingFeatures returns the features whose requests a broker does not list.
+func missingFeatures(response *kmsg.ApiVersionsResponse) (missing []plan.Feature) {
+	if response == nil || response.ErrorCode != 0 {
+		return nil
+	}
+
+	supported := kversion.FromApiVersionsResponse(response)
+	for _, needed := range []struct {
+		feature plan.Feature
+		request kmsg.Key
+		version int16
+	}{
+		{plan.SettingChanges, kmsg.IncrementalAlterConfigs, 0},
+		{plan.Reassignments, kmsg.AlterPartitionAssignments, 0},
+		{plan.DefaultCounts, kmsg.CreateTopics, 4},
+	} {
+		if latest, has := supported.LookupMaxKeyVersion(needed.request.Int16()); !has || latest < needed.version {
+			missing = append(missing, needed.feature)
+		}
+	}
+	return missing
 }
 
 // versionOf returns the capabilities that follow from a broker's ApiVersions response. Without one, the version is the

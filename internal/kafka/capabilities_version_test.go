@@ -31,7 +31,7 @@ func TestVersionFromLevel_MapsLevelsToReleases(t *testing.T) {
 
 // A broker that supports the requests of 3.9 and reports no metadata.version runs with ZooKeeper.
 func TestVersionFromAPIs_IdentifiesZooKeeperBrokers(t *testing.T) {
-	for _, want := range []string{"2.4", "2.7", "3.3", "3.4", "3.6", "3.8", "3.9"} {
+	for _, want := range []string{"2.2", "2.4", "2.7", "3.3", "3.4", "3.6", "3.8", "3.9"} {
 		versions := kversion.FromString("v" + want)
 		response := kmsg.NewPtrApiVersionsResponse()
 		versions.EachMaxKeyVersion(func(key, version int16) {

@@ -123,11 +123,11 @@ func firstNumber(known int64, text string) int64 {
 	return n
 }
 
-// commonSettings are the settings that every supported Kafka lists (LogConfig of Apache Kafka 2.3, the first with
-// IncrementalAlterConfigs). A service that omits one of them lists only a subset, so it may accept unlisted settings.
+// commonSettings are the settings that every supported Kafka lists (LogConfig of Apache Kafka 2.2). A service
+// that omits one of them lists only a subset, so it may accept unlisted settings.
 var commonSettings = []string{
 	topicconfig.CleanupPolicy, "compression.type", "delete.retention.ms", "file.delete.delay.ms",
-	"flush.messages", "flush.ms", "index.interval.bytes", "max.compaction.lag.ms", "max.message.bytes",
+	"flush.messages", "flush.ms", "index.interval.bytes", "max.message.bytes",
 	"message.timestamp.type", "min.cleanable.dirty.ratio", "min.compaction.lag.ms", "min.insync.replicas",
 	"preallocate", topicconfig.RetentionBytes, topicconfig.RetentionMs, topicconfig.SegmentBytes,
 	topicconfig.SegmentIndexBytes, "segment.jitter.ms", "segment.ms", "unclean.leader.election.enable",

@@ -186,10 +186,10 @@ func IsThrottled(err error) bool {
 	return errors.Is(err, kerr.ThrottlingQuotaExceeded)
 }
 
-// IsInconclusive reports whether a validate-only request was inconclusive: it is unsupported, or the error is
-// retriable.
+// IsInconclusive reports whether a validate-only request failed for a reason that may have passed when the
+// change is applied.
 func IsInconclusive(err error) bool {
-	return IsTooOld(err) || isRetriable(err) || isCreatingOthers(err)
+	return isRetriable(err) || isCreatingOthers(err)
 }
 
 // IsTooOld reports whether the cluster does not support a request or its version.

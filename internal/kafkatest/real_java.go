@@ -92,14 +92,19 @@ func build(home string, opts RealOptions) error {
 		classifier = "test-fixtures"
 	}
 
-	err = runTool(dir, "mvn", "-q", "-B", "-f", "java/"+opts.mode()+"/pom.xml", "dependency:copy-dependencies",
-		"-DoutputDirectory="+filepath.Join(dir, "lib"), "-Dkafka.version="+opts.version(),
-		"-Dtier.classifier="+classifier)
-	if err != nil {
+	arguments := []string{
+		"-q", "-B", "-f", "java/" + opts.mode() + "/pom.xml", "dependency:copy-dependencies",
+		"-DoutputDirectory=" + filepath.Join(dir, "lib"), "-Dkafka.version=" + opts.version(),
+		"-Dtier.classifier=" + classifier,
+	}
+	if !opts.atLeast(2, 4) {
+		arguments = append(arguments, "-Pbefore-2.4")
+	}
+	if err := runTool(dir, "mvn", arguments...); err != nil {
 		return err
 	}
 
-	arguments := []string{"--release", "17", "-proc:none", "-d", "classes", "-cp", "lib/*"}
+	arguments = []string{"--release", "17", "-proc:none", "-d", "classes", "-cp", "lib/*"}
 	for _, folder := range []string{"common", opts.mode()} {
 		sources, _ := fs.Glob(javaFiles, "java/"+folder+"/*.java")
 		arguments = append(arguments, sources...)

@@ -72,8 +72,12 @@ func secure(opts RealOptions, properties map[string]string, ports []int, dir str
 	properties["super.users"] = "User:ANONYMOUS;User:" + UserRoot + ";User:CN=" + UserRoot
 
 	if opts.ZooKeeper {
-		// PEM key stores require Kafka 2.7, and OAuth token validation 3.1.
 		properties["authorizer.class.name"] = "kafka.security.authorizer.AclAuthorizer"
+		if !opts.atLeast(2, 4) {
+			properties["authorizer.class.name"] = "kafka.security.auth.SimpleAclAuthorizer"
+		}
+
+		// PEM key stores require Kafka 2.7, and OAuth token validation 3.1.
 		s.addListener(properties, ListenerSASL, ports[0])
 		enablePasswords(properties, ListenerSASL)
 		return s, nil

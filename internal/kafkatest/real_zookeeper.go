@@ -29,9 +29,11 @@ const zooKeeperVariable = "TEST_ZOOKEEPER_KAFKA"
 func ZooKeeperVersion() string { return cmp.Or(os.Getenv(zooKeeperVariable), "2.8.2") }
 
 // AtLeast reports whether the cluster runs the given version of Kafka or a later one.
-func (r *Real) AtLeast(major, minor int) bool {
+func (r *Real) AtLeast(major, minor int) bool { return r.opts.atLeast(major, minor) }
+
+func (o RealOptions) atLeast(major, minor int) bool {
 	version := make([]int, 2)
-	_, _ = fmt.Sscanf(r.opts.version(), "%d.%d", &version[0], &version[1]) // Maven has resolved this version
+	_, _ = fmt.Sscanf(o.version(), "%d.%d", &version[0], &version[1]) // Maven rejects any other form
 
 	return slices.Compare(version, []int{major, minor}) >= 0
 }
@@ -108,8 +110,9 @@ func (s zooKeeperState) isKnownTo(ctx context.Context, broker *kgo.Broker, broke
 // awaitConfigs changes a harmless broker config and waits until every broker reports the new value. Brokers process
 // config changes in order, so by then they have applied all earlier topic configs, SCRAM credentials and quotas.
 func awaitConfigs(ctx context.Context, admin *kadm.Client, brokers, marker int) error {
-	key, value := "max.connections", strconv.Itoa(math.MaxInt32-marker)
-	if _, err := admin.AlterBrokerConfigs(ctx, []kadm.AlterConfig{{Name: key, Value: &value}}); err != nil {
+	key, value := "max.connections.per.ip", strconv.Itoa(math.MaxInt32-marker)
+	state := []kadm.AlterConfig{{Name: key, Value: &value}} // Kafka 2.2 has no incremental changes
+	if _, err := admin.AlterBrokerConfigsState(ctx, state); err != nil {
 		return err
 	}
 

@@ -36,6 +36,8 @@ type Cluster struct {
 	Brokers []placement.Broker
 	// MayUseZooKeeper is set unless the cluster is known to run KRaft.
 	MayUseZooKeeper bool
+	// Lacks are the features that the cluster is known not to have.
+	Lacks []Feature
 	// Declared are the topic settings that the cluster supports. It is empty if the cluster does not list them.
 	Declared map[string]topicconfig.Type
 	// Tiering has the version and broker settings that the tiered storage rules depend on.

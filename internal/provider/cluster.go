@@ -30,6 +30,7 @@ func newClusterInfo(
 		TopicPrefix:     settings.TopicPrefix,
 		Brokers:         snapshot.Brokers,
 		MayUseZooKeeper: !capabilities.KRaft && !capabilities.Version.AtLeast(4, 0),
+		Lacks:           capabilities.Lacks,
 		Topics:          make(map[string]plan.State, len(snapshot.Topics)),
 		NewTopic: plan.State{
 			Partitions: snapshot.Defaults.Partitions, Settings: defaults,

@@ -26,6 +26,10 @@ type brokerValidator struct {
 // validate reports how the cluster would respond to a change. After the first write of this process, the client sends
 // no more validate-only requests.
 func (v *brokerValidator) validate(ctx context.Context, c *clusterInfo, change plan.Change) []problem.Problem {
+	if problems := c.CheckFeatures(change); len(problems) > 0 {
+		return problems
+	}
+
 	problems := checkIgnoredSettings(c, change)
 	if change.Before == nil {
 		return append(problems, v.validateCreate(ctx, c, change)...)

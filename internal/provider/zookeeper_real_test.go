@@ -16,7 +16,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// The tests named TestRealZooKeeper_* run on Kafka 2.8 in `make test`, and on 2.4 and 3.6 in `make test-versions`.
+// The tests named TestRealZooKeeper_* run on Kafka 2.8 in `make test`, and on others in `make test-versions`.
 
 // freshZooKeeper returns the shared cluster of three ZooKeeper-mode brokers, without topics.
 func freshZooKeeper(t *testing.T) secureCluster {
@@ -28,19 +28,24 @@ func freshZooKeeper(t *testing.T) secureCluster {
 
 // allResources configures every resource that the cluster's version supports. All of them change with the revision.
 func allResources(c secureCluster, revision int) string {
+	size := revision
+	if !c.AtLeast(2, 4) {
+		size = 2 // only partitions can be added
+	}
+
 	configuration := fmt.Sprintf(`
 resource "kafkastorage_topic" "t" {
   name               = "t"
   partitions         = %[1]d
-  replication_factor = %[1]d
-  config             = { "retention.bytes" = %[1]d000000000 }
+  replication_factor = %[2]d
+  config             = { "retention.bytes" = %[2]d000000000 }
 }
 resource "kafkastorage_access" "app" {
   principal = "User:lifecycle"
   topics    = { write = ["t"], read = ["revision-%[1]d"] }
   cluster   = ["idempotent_write"] # producers need it before Kafka 2.8 (KIP-679)
 }
-`, revision)
+`, revision, size)
 	if !c.AtLeast(2, 7) {
 		return configuration
 	}
@@ -91,6 +96,9 @@ func TestRealZooKeeper_AllResources(t *testing.T) {
 		w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	}
 	c.expectOverrides("t", map[string]string{"retention.bytes": "2000000000"})
+	if partitions, _ := c.describe("t"); partitions != 2 {
+		t.Errorf("the topic has %d partitions", partitions)
+	}
 	if c.AtLeast(2, 7) {
 		app := c.ClientAs(t, "lifecycle", "password-2")
 		c.do(func(ctx context.Context) error { return app.Produce(ctx, "t", "record") })
@@ -106,6 +114,72 @@ func TestRealZooKeeper_AllResources(t *testing.T) {
 	w.Apply(tftest.Success).Contains(t, "0 added, 0 changed")
 	if after := securityObjects(c); after != before || c.has("t") {
 		t.Errorf("%d ACLs, credentials and quotas, want %d; topic exists: %t", after, before, c.has("t"))
+	}
+}
+
+// Each change either fails the plan and names the version that it needs, or can be applied.
+func TestRealZooKeeper_PlanKnowsWhatTheVersionCanChange(t *testing.T) {
+	c := freshZooKeeper(t)
+	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"All"}, TopicPrefix: "*"})
+	const offline = `plan_validation = "offline"`
+	w := tftest.NewWorkspace(t, plainKafka(c)+topic("t", 1, "replication_factor = 1"))
+	w.Apply(tftest.Success)
+
+	for _, test := range []struct {
+		user, configuration string
+		minor               int
+	}{
+		{kafkatest.UserRoot, configured(`"retention.ms" = 999999999`), 3},
+		{kafkatest.UserRoot, topic("t", 1, "replication_factor = 2"), 4},
+		{kafkatest.UserWriter, topic("t", 1, "") + topic("defaults", 1, ""), 4}, // it cannot read the brokers' defaults
+	} {
+		if c.AtLeast(2, test.minor) {
+			w.ApplyConfig(c.as(test.user, "") + test.configuration)
+			c.Settle(t)
+			continue
+		}
+
+		needs := fmt.Sprintf("needs Kafka 2.%d or later", test.minor)
+		w.ExpectError(c.as(test.user, "")+test.configuration, "Kafka cluster is too old", needs)
+		w.ExpectError(c.as(test.user, offline)+test.configuration, "Kafka cluster is too old", needs)
+	}
+}
+
+func TestRealZooKeeper_DataSources(t *testing.T) {
+	c := freshZooKeeper(t)
+	w := startBusyTopic(c)
+
+	w.Write(retainedFor(5) + tftest.Access("app", "User:sources", tftest.ReadTopics("t")))
+	w.Apply(tftest.Success)
+	defer w.Destroy(tftest.Success)
+	c.Settle(t)
+
+	w.Write(retainedFor(5) + tftest.Access("app", "User:sources", tftest.ReadTopics("t")) + `
+data "kafkastorage_topic" "t" { name = "t" }
+data "kafkastorage_topics" "all" {}
+data "kafkastorage_reserved_storage" "all" {}
+data "kafkastorage_retention_timeline" "t" { topic = "t" }
+data "kafkastorage_disk_usage" "all" {}
+data "kafkastorage_access" "t" { topic = "t" }
+
+output "partitions" { value = data.kafkastorage_topic.t.partitions }
+output "rate" { value = data.kafkastorage_topic.t.throughput_bytes_per_second }
+output "names" { value = join(",", data.kafkastorage_topics.all.names) }
+output "limit" { value = data.kafkastorage_reserved_storage.all.limit_bytes }
+output "summary" { value = data.kafkastorage_retention_timeline.t.summary }
+output "stored" { value = one([for t in data.kafkastorage_disk_usage.all.topics : t.disk_bytes if t.name == "t"]) }
+output "access" { value = jsonencode(data.kafkastorage_access.t) }
+`)
+	outputs := w.Outputs()
+
+	expectBetween(t, outputs, "partitions", 2, 2)
+	expectBetween(t, outputs, "rate", 55, 62) // 210,000 bytes an hour
+	expectBetween(t, outputs, "limit", 255_000_000, 255_000_000)
+	expectBetween(t, outputs, "stored", 96*210_000, 96*211_000)
+	for name, want := range map[string]string{"names": "t", "summary": "Kept for 5 d", "access": "User:sources"} {
+		if got := fmt.Sprint(outputs[name]); !strings.Contains(got, want) {
+			t.Errorf("%s = %s, want %s", name, got, want)
+		}
 	}
 }
 
@@ -136,7 +210,7 @@ func TestRealZooKeeper_ReplacesTopic(t *testing.T) {
 
 func TestRealZooKeeper_ReportsPendingDeletion(t *testing.T) {
 	c := freshZooKeeper(t)
-	c.create(kafkatest.RealTopic{Name: "t", ReplicationFactor: 3})
+	c.create(kafkatest.RealTopic{Name: "t", Partitions: 1, ReplicationFactor: 3})
 	restart := c.StopBroker(t, 3)
 	defer restart()
 	if err := c.client.Delete(t.Context(), "t"); err != nil {
@@ -156,7 +230,7 @@ func TestRealZooKeeper_ReportsPendingDeletion(t *testing.T) {
 func TestRealZooKeeper_KeepsTopicOfAnotherCluster(t *testing.T) {
 	own := kafkatest.StartFake(t, kafkatest.FakeOptions{Version: "2.7"}) // so that the state has no topic ID
 	other := freshZooKeeper(t)
-	other.create(kafkatest.RealTopic{Name: "t"})
+	other.create(kafkatest.RealTopic{Name: "t", Partitions: 1, ReplicationFactor: 1})
 	w := tftest.NewWorkspace(t, plainKafka(own)+topic("t", 1, ""))
 	w.Apply(tftest.Success)
 
@@ -169,7 +243,7 @@ func TestRealZooKeeper_KeepsTopicOfAnotherCluster(t *testing.T) {
 
 func TestRealZooKeeper_RejectsTieredStorage(t *testing.T) {
 	c := freshZooKeeper(t)
-	c.create(kafkatest.RealTopic{Name: "existing"})
+	c.create(kafkatest.RealTopic{Name: "existing", Partitions: 1, ReplicationFactor: 1})
 	title, fix := "Kafka version does not support tiered storage", "3.6"
 	if c.AtLeast(3, 6) {
 		title, fix = "Tiered storage is disabled on the cluster", "remote.log.storage.system.enable"
@@ -182,12 +256,16 @@ func TestRealZooKeeper_RejectsTieredStorage(t *testing.T) {
 
 func TestRealZooKeeper_PlansWithReadOnlyCredentials(t *testing.T) {
 	c := freshZooKeeper(t)
-	c.create(kafkatest.RealTopic{Name: "existing"})
+	c.create(kafkatest.RealTopic{Name: "existing", Partitions: 1, ReplicationFactor: 1})
 	c.SetGrants(t, kafkatest.UserWriter,
 		kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}, TopicPrefix: "*"},
 		kafkatest.Grant{Operations: []string{"DescribeConfigs"}})
 
-	tftest.NewWorkspace(t, c.as(kafkatest.UserWriter, "")+topic("t", 1, "")).Plan(tftest.Changes)
+	settings := ""
+	if !c.AtLeast(2, 3) { // it does not report what a principal may do (KIP-430)
+		settings = `plan_validation = "offline"`
+	}
+	tftest.NewWorkspace(t, c.as(kafkatest.UserWriter, settings)+topic("t", 1, "")).Plan(tftest.Changes)
 }
 
 func TestRealZooKeeper_ReportsVersion(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 )
@@ -33,8 +34,9 @@ func describeConnectionFailure(err error, settings providerconfig.Settings) prob
 		return problem.Errorf("", "No Kafka cluster is configured",
 			"Set bootstrap_servers in the provider block%s.", providerconfig.EnvironmentHint("bootstrap_servers"))
 	case errors.As(err, &unsupported):
-		return problem.Errorf("", "Kafka cluster is too old",
-			"Upgrade the brokers to Kafka 2.4 or later: the cluster at %s does not support %s requests.",
+		return problem.Errorf("", plan.TitleTooOld,
+			"Upgrade the brokers: the cluster at %s does not support %s requests. The provider needs Kafka 2.2 or "+
+				"later, and 2.4 for every change of a topic.",
 			strings.Join(settings.Kafka.Servers, ", "), unsupported.Request)
 	case errors.As(err, &response):
 		return problem.Problem{
