@@ -4,6 +4,13 @@ shopt -s nullglob
 workspaces=$(terraform workspace list) || exit 1
 result=0
 
+for file in teams/*; do
+  if [[ $file != *.yaml && $file != *.md ]]; then
+    echo "Error: $file would be ignored. The topics of a team belong in teams/TEAM.yaml."
+    result=1
+  fi
+done
+
 for file in teams/*.yaml; do
   TF_WORKSPACE=$(basename "$file" .yaml)
   export TF_WORKSPACE

@@ -37,7 +37,8 @@ func readClusterArgument(argument types.Dynamic) (reservation.Rule, topicconfig.
 			return reservation.Rule{}, nil, fmt.Errorf("platform: %w", err)
 		}
 	}
-	defaults, err := settingsArgument("defaults", attributes["defaults"])
+	used := append(reservation.Keys(), topicconfig.NumPartitions, topicconfig.DefaultReplicationFactor)
+	defaults, err := settingsArgument("defaults", attributes["defaults"], used)
 	if err != nil {
 		return reservation.Rule{}, nil, err
 	}
@@ -55,7 +56,7 @@ func readTopicArgument(
 		return reservation.Input{}, err
 	}
 
-	config, err := settingsArgument("config", attributes["config"])
+	config, err := settingsArgument("config", attributes["config"], reservation.Keys())
 	if err != nil {
 		return reservation.Input{}, err
 	}
@@ -105,7 +106,8 @@ func countArgument(
 }
 
 // settingsArgument parses a map of settings, or an object with mixed value types. It ignores null elements.
-func settingsArgument(name string, value attr.Value) (topicconfig.Settings, error) {
+// used are the settings on which the result depends.
+func settingsArgument(name string, value attr.Value, used []string) (topicconfig.Settings, error) {
 	settings := topicconfig.Settings{}
 	if tfvalue.IsNull(value) {
 		return settings, nil
@@ -126,7 +128,7 @@ func settingsArgument(name string, value attr.Value) (topicconfig.Settings, erro
 		}
 	}
 
-	if err := settings.CheckNames(); err != nil {
+	if err := settings.CheckNames(used); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	return settings, nil

@@ -18,6 +18,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
 // The data source and the function share this parser. Results must not depend on the current time, so the default start
@@ -55,6 +56,8 @@ type TimelineDefaults struct {
 type Timeline struct {
 	scenario retention.Scenario
 	zone     *time.Location
+	// caveat ends the summary if the service does not allow the scenario.
+	caveat string
 }
 
 // timelineReader parses inputs and keeps the first error.
@@ -118,7 +121,18 @@ func ReadTimeline(attributes map[string]attr.Value, defaults TimelineDefaults) (
 
 	_, offset := start.Zone()
 	s.UTCOffsetMs = int64(offset) * 1000
-	return Timeline{s, time.FixedZone("", offset)}, r.err
+	return Timeline{s, time.FixedZone("", offset), describeRetentionRange(p, storage, rules.RetentionMs)}, r.err
+}
+
+// describeRetentionRange is no error, because an existing topic can have such a retention.
+func describeRetentionRange(p platform.Platform, storage platform.Storage, configured retention.Limit) string {
+	limits, isLimited := p.RetentionRange(storage)
+	ms, expires := configured.Bounded()
+	if !isLimited || expires && ms >= limits.Min && ms <= limits.Max {
+		return ""
+	}
+	return fmt.Sprintf(" With %s storage, %s only allows a retention of %d to %d hours.",
+		storage.Name, p.Title, limits.Min/units.HourMs, limits.Max/units.HourMs)
 }
 
 func (r *timelineReader) platform(provider platform.Platform) platform.Platform {
@@ -133,7 +147,7 @@ func (r *timelineReader) platform(provider platform.Platform) platform.Platform 
 
 // settings applies the config input to the given settings.
 func (r *timelineReader) settings(base topicconfig.Settings) (topicconfig.Settings, retention.Rules) {
-	config, err := settingsArgument("config", r.attributes["config"])
+	config, err := settingsArgument("config", r.attributes["config"], retention.Keys())
 	r.fail("config", err)
 	if invalid := config.Validate(); len(invalid) > 0 {
 		r.fail("config", invalid[0])
@@ -159,6 +173,10 @@ func (r *timelineReader) diskUsage(p platform.Platform, cleanup retention.Cleanu
 	const name = "disk_used_percent"
 	if !r.isSet(name) {
 		return measured
+	}
+
+	if fix := units.SuggestPercent(r.text(name, "")); fix != "" {
+		r.fail(name, fmt.Errorf("is a percentage: %s", fix))
 	}
 
 	used := r.integer(name, 0, 0)

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,8 +19,10 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
 type inputs = map[string]attr.Value
@@ -53,6 +56,8 @@ func TestReadTimeline_RejectsInvalidInputs(t *testing.T) {
 		{"storage_type", "only one kind", inputs{"storage_type": text("cloud")}},
 		{"config", `use "segment.bytes" = "5"`, inputs{"config": config("log.segment.size", "5")}},
 		{"config", `use "retention.ms" = "3600000"`, inputs{"config": config("log.retention.hours", "1")}},
+		{"config", `use "retention.ms"`, inputs{"config": config("retention_ms", "1")}},
+		{"disk_used_percent", "write 85", inputs{"disk_used_percent": text("0.85"), "platform": text("apsaramq")}},
 		{"horizon", "unknown argument", inputs{"horizon": text("30d")}},
 	} {
 		all := inputs{"throughput_bytes_per_second": integer(1000)}
@@ -162,7 +167,7 @@ func TestTimeline_AgreesWithTheStorageLimitOnApsaraMQ(t *testing.T) {
 		}
 		peak, _ := retention.Forecast(input.scenario).PeakLocal.Bounded()
 
-		overrides, _ := settingsArgument("config", settings)
+		overrides, _ := settingsArgument("config", settings, nil)
 		topic := plan.State{
 			Partitions: partitions, ReplicationFactor: 1, Settings: overrides.Over(platform.ApsaraMQ.Defaults),
 		}
@@ -187,4 +192,71 @@ func projectOnApsaraMQ(topic plan.State, bytesPerSecond, limitPercent int64) int
 
 	ledger.Add(storagelimit.Proposal{Topic: "t", States: []plan.State{topic}, DeclaredRate: bytesPerSecond})
 	return ledger.Overview().Fills[0].WithPlan
+}
+
+func TestTimeline_SaysIfTheServiceDoesNotAllowTheRetention(t *testing.T) {
+	t.Parallel()
+	const hour = 3_600_000
+	for _, tt := range []struct {
+		platform, storage string
+		ms                int64
+		want              string
+	}{
+		{"apsaramq", "cloud", 12 * hour, "24 to 480 hours"},
+		{"apsaramq", "cloud", 24 * hour, ""},
+		{"apsaramq", "cloud", 480 * hour, ""},
+		{"apsaramq", "cloud", 500 * hour, "24 to 480 hours"},
+		{"apsaramq", "cloud", -1, "24 to 480 hours"},
+		{"apsaramq", "local", 12 * hour, ""},
+		{"apsaramq", "local", hour / 2, "1 to 8760 hours"},
+		{"apsaramq", "serverless", 12 * hour, "24 to 8760 hours"},
+		{"event_streams", "", 12 * hour, ""},
+	} {
+		all := inputs{"platform": types.StringValue(tt.platform), "config": config("retention.ms", fmt.Sprint(tt.ms))}
+		if tt.storage != "" {
+			all["storage_type"] = types.StringValue(tt.storage)
+		}
+
+		timeline, err := ReadTimeline(all, TimelineDefaults{})
+		summary := TimelineOutputs(timeline)["summary"].String()
+		_, got, _ := strings.Cut(strings.TrimSuffix(summary, `."`), "only allows a retention of ")
+		if err != nil || got != tt.want {
+			t.Errorf("%+v: %s, %v", tt, summary, err)
+		}
+	}
+}
+
+// A setting counts as used if another value changes the result for some topic. Its misspelling must then be rejected.
+func TestSettingsArgument_RejectsMisspellingsOfUsedSettings(t *testing.T) {
+	t.Parallel()
+	calculations := []struct {
+		used   []string
+		result func(topicconfig.Settings) string
+	}{
+		{retention.Keys(), func(s topicconfig.Settings) string { return fmt.Sprint(retention.ReadDiskRules(s)) }},
+		{reservation.Keys(), func(s topicconfig.Settings) string {
+			return fmt.Sprint(platform.Kafka.Reservation.Of(reservation.Input{Partitions: 1, ReplicationFactor: 1, Settings: s}))
+		}},
+	}
+	topics := []topicconfig.Settings{
+		{"retention.bytes": "9"},
+		{"cleanup.policy": "compact"},
+		{"remote.storage.enable": "true", "retention.bytes": "9", "local.retention.bytes": "5"},
+	}
+
+	for _, calculation := range calculations {
+		for key := range topicconfig.KafkaDefaults() {
+			isUsed := slices.ContainsFunc(topics, func(overrides topicconfig.Settings) bool {
+				topic := overrides.Over(topicconfig.KafkaDefaults())
+				with := func(value string) string { return calculation.result(topicconfig.Settings{key: value}.Over(topic)) }
+				return with("7") != with(topic[key]) || with("true") != with(topic[key])
+			})
+
+			_, misspelled := settingsArgument("config", config(key+"z", "1"), calculation.used)
+			_, vendors := settingsArgument("config", config("confluent."+key, "1"), calculation.used)
+			if isUsed && misspelled == nil || vendors != nil {
+				t.Errorf("%s: misspelled: %v; with a vendor's prefix: %v", key, misspelled, vendors)
+			}
+		}
+	}
 }

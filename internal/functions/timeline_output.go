@@ -73,7 +73,7 @@ func TimelineOutputs(input Timeline) map[string]attr.Value {
 	}
 
 	return map[string]attr.Value{
-		"summary":            types.StringValue(retention.Summary(input.scenario)),
+		"summary":            types.StringValue(retention.Summary(input.scenario) + input.caveat),
 		"first_message_gone": first,
 		"worst_message_age":  worst,
 		"peak_local_bytes":   limitValue(timeline.PeakLocal),

@@ -37,6 +37,14 @@ func (b Bounds) MaxBytes() int64 {
 	return bytes
 }
 
+// UndeletableBytes is what a replica may keep however slowly it is written: a segment, if only full ones are deleted.
+func (b Bounds) UndeletableBytes() int64 {
+	if b.Cleanup.KeepsActiveSegment {
+		return b.Rules.SegmentBytes
+	}
+	return 0
+}
+
 // IsAtSizeLimit reports whether a replica of the given size has reached size-based retention.
 func (b Bounds) IsAtSizeLimit(stored int64) bool {
 	return stored > 0 && !b.RetentionBytes.Exceeds(retention.AtMost(stored))

@@ -52,7 +52,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		{"shorter, nothing is that old", "", "retention.ms=86400000", 10 * gib, list(young), ""},
 		{
 			"shorter, sizes hidden", "", "retention.ms=86400000", -1, list(full),
-			"stores 1000 records. With retention.ms = 86400000 (1 d), Kafka deletes up to 600 records.",
+			"stores 1,000 records. With retention.ms = 86400000 (1 d), Kafka deletes up to 600 records.",
 		},
 		{"shorter, offsets hidden", "", "retention.ms=86400000", 10 * gib, nil, "stores 10.0 GiB."},
 		{"shorter, offsets hidden", "", "retention.ms=86400000", 10 * gib, nil, "Kafka may delete records."},

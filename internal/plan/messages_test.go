@@ -63,7 +63,6 @@ func TestMessages_Plans(t *testing.T) {
 		topicConfig("new", 1, 3, settingsOf("cleanup.policy=compact,delete retention.ms=3599999")))
 	check(platform.ApsaraMQ, nil, topicConfig("new", 1, 1, settingsOf("retention.ms=86400000")))
 	check(platform.ApsaraMQ, nil, topicConfig("id", 1, 1, none))
-	check(platform.ApsaraMQ, nil, topicConfig("orders.paid", 1, 1, none))
 	check(platform.ApsaraMQ, nil, topicConfig("new", 1, 3, none))
 	check(platform.ApsaraMQ, nil, topicConfig("new", 400, 1, none))
 	slow := topicConfig("new", 300, 1, none)

@@ -38,9 +38,6 @@ func checkServiceName(p platform.Platform, change Change) []problem.Problem {
 	length := int64(len(name))
 	switch {
 	case change.Before != nil || change.After.Unknown["name"] || limits.Max == 0:
-	case strings.ContainsAny(name, p.Topics.NotInNames):
-		return []problem.Problem{problem.Warnf("name", "Topic name is not allowed on this platform",
-			"Topic name %q must not contain %q on %s.", name, p.Topics.NotInNames, p.Title)}
 	case length > limits.Max:
 		return []problem.Problem{problem.Warnf("name", "Topic name is too long for this platform",
 			"Topic name %q has %d characters, but %s allows at most %d.", name, length, p.Title, limits.Max)}

@@ -22,7 +22,7 @@ func TestCheck_ServiceRules(t *testing.T) {
 		title, text      string
 	}{
 		{platform.ApsaraMQ, "abc", "retention.ms=259200000", 360, 0, "", ""},
-		{platform.ApsaraMQ, "a.b", "", 1, 0, "Topic name is not allowed on this platform", `contain "."`},
+		{platform.ApsaraMQ, "orders.created", "", 1, 0, "", ""},
 		{platform.ApsaraMQ, "ab", "", 1, 0, "Topic name is too short for this platform", "at least 3"},
 		{platform.ApsaraMQ, strings.Repeat("x", 65), "", 1, 0, "Topic name is too long for this platform", "most 64"},
 		{platform.ApsaraMQServerless, strings.Repeat("x", 65), "retention.ms=86400000", 1, 0, "", ""},

@@ -23,7 +23,7 @@ var ApsaraMQ = Platform{
 
 	Defaults: apsaraDefaults,
 	Topics: &topicconfig.Rules{
-		NameLength: topicconfig.Between(3, 64), NotInNames: ".", MaxPartitions: 360,
+		NameLength: topicconfig.Between(3, 64), MaxPartitions: 360,
 		Allowed: apsaraSettings,
 		Ranges: map[string]topicconfig.Limits{
 			topicconfig.RetentionMs:     topicconfig.Between(units.HourMs, 365*units.DayMs),
@@ -35,10 +35,14 @@ var ApsaraMQ = Platform{
 	LimitPercent: defaultLimitPercent,
 	HasDisks:     true,
 	Storages: []Storage{
-		{Name: "cloud", ReplicationFactor: 1, Cleanup: retention.Cleanup{
-			Service: "ApsaraMQ", KeepsActiveSegment: true, IgnoresSizeLimit: true,
-			DailyAtMs: 4 * units.HourMs, DailyBelowPercent: 75, PurgePercent: 85, FullPercent: 90,
-		}},
+		{
+			Name: "cloud", ReplicationFactor: 1, RetentionMs: new(topicconfig.Between(24*units.HourMs,
+				480*units.HourMs)),
+			Cleanup: retention.Cleanup{
+				Service: "ApsaraMQ", KeepsActiveSegment: true, IgnoresSizeLimit: true,
+				DailyAtMs: 4 * units.HourMs, DailyBelowPercent: 75, PurgePercent: 85, FullPercent: 90,
+			},
+		},
 		{Name: "local", Compacts: true, IsConfigurable: true, Cleanup: retention.Cleanup{
 			Service: "ApsaraMQ", IgnoresSizeLimit: true, PurgePercent: 83, FullPercent: 88,
 		}},
@@ -57,7 +61,7 @@ var ApsaraMQServerless = Platform{
 		MaxPartitions: 360,
 		Allowed:       apsaraSettings,
 		Ranges: map[string]topicconfig.Limits{
-			topicconfig.RetentionMs:     topicconfig.Between(units.DayMs, 365*units.DayMs),
+			topicconfig.RetentionMs:     apsaraServerlessRetention,
 			topicconfig.MaxMessageBytes: topicconfig.Between(mib, 10*mib),
 		},
 	},
@@ -77,8 +81,10 @@ var (
 		"message.timestamp.difference.max.ms", topicconfig.MinInsyncReplicas,
 	}
 
+	apsaraServerlessRetention = topicconfig.Between(units.DayMs, 365*units.DayMs)
+
 	apsaraServerlessStorage = Storage{
-		Name: "serverless", Compacts: true, IsConfigurable: true,
+		Name: "serverless", Compacts: true, IsConfigurable: true, RetentionMs: &apsaraServerlessRetention,
 		Cleanup: retention.Cleanup{Service: "ApsaraMQ", IgnoresSizeLimit: true},
 	}
 )

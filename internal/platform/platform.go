@@ -67,6 +67,8 @@ type Storage struct {
 	Compacts, IsConfigurable bool
 	// ReplicationFactor is set if the storage keeps its own copies, and gives topics this factor.
 	ReplicationFactor int64
+	// RetentionMs is the range of the retention, if it is narrower than that of the platform's topics.
+	RetentionMs *topicconfig.Limits
 }
 
 const (
@@ -131,6 +133,19 @@ func (p Platform) StorageOf(settings topicconfig.Settings) Storage {
 	policy, _ := settings.Policy()
 	i := slices.IndexFunc(p.Storages, func(s Storage) bool { return s.Compacts || !policy.Compact })
 	return p.Storages[max(i, 0)]
+}
+
+// RetentionRange returns the values of retention.ms that a kind of storage allows, or false if it allows all.
+func (p Platform) RetentionRange(storage Storage) (topicconfig.Limits, bool) {
+	if storage.RetentionMs != nil {
+		return *storage.RetentionMs, true
+	}
+	if p.Topics == nil {
+		return topicconfig.Limits{}, false
+	}
+
+	limits, isLimited := p.Topics.Ranges[topicconfig.RetentionMs]
+	return limits, isLimited
 }
 
 // StorageNamed returns the kind of storage with the given name.

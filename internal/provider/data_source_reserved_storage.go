@@ -21,6 +21,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/report"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfrun"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
@@ -219,7 +220,7 @@ func (m *plannedTopicModel) change(c *clusterInfo, name string) (plan.Change, er
 	if invalid := topic.Settings.Validate(); len(invalid) > 0 {
 		return plan.Change{}, invalid[0]
 	}
-	if err := topic.Settings.CheckNames(); err != nil {
+	if err := topic.Settings.CheckNames(retention.Keys()); err != nil { // they include those of the reservation
 		return plan.Change{}, err
 	}
 

@@ -159,6 +159,12 @@ func TestDocs_FleetErrors(t *testing.T) {
 		}
 	}
 
+	f.edit("orders", func(string) string { return orders })
+	f.shell(tftest.Success, "touch teams/README.md teams/ledger.yml teams/shop.YAML; mkdir teams/old")
+	got := f.step(tftest.Failure, "Plan")
+	got.Contains(t, "teams/ledger.yml would be ignored", "teams/shop.YAML would", "teams/old would")
+	got.Omits(t, "README")
+
 	f.shell(tftest.Success, "mv teams/orders.yaml teams/shipping.yaml")
 	f.step(tftest.Failure, "Find drift").Contains(t, `"shipping is not in budgets.yaml"`,
 		"Error: teams/orders.yaml is missing, but the workspace orders has topics.")

@@ -46,6 +46,12 @@ func blocksOf(page, language string) []string {
 	return blocks
 }
 
+// blockWith returns the first Terraform block of a page that contains a text.
+func blockWith(page, text string) string {
+	blocks := blocksOf(page, "terraform")
+	return blocks[slices.IndexFunc(blocks, func(block string) bool { return strings.Contains(block, text) })]
+}
+
 // writeExample writes a configuration that points at the fake cluster, adding required_providers if it is missing.
 func writeExample(w *tftest.Workspace, fake *kafkatest.Fake, text string) {
 	servers := `"` + strings.ReplaceAll(fake.Bootstrap(), ",", `","`) + `"`
@@ -255,7 +261,7 @@ func TestDocs_Pipeline(t *testing.T) {
 	plan, apply := strings.Fields(commands[0])[1:], strings.Fields(commands[1])[1:]
 	w := tftest.NewWorkspace(t, "")
 
-	ephemeral := blocksOf(page, "terraform")[0]
+	ephemeral := blockWith(page, "ephemeral")
 	_, fromEnvironment, _ := strings.Cut(ephemeral, "\n}\n") // without the variable
 	fromEnvironment = strings.Replace(fromEnvironment, "password  = var.kafka_password", "", 1)
 	for i, way := range []struct {
@@ -339,10 +345,37 @@ this plan adds 132460314624 bytes of reserved storage, more than 107374182400
 	}
 }
 
+func TestDocs_ImportBlocksWorkForEveryName(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	for _, name := range []string{"3ds.challenges", "_3ds.challenges", "-", "...", "Orders", "orders"} {
+		fake.CreateTopic(t, name, 1, nil)
+	}
+	block := blockWith(docs("guides/import.md"), "import_blocks")
+	w := tftest.NewWorkspace(t, "")
+
+	writeExample(w, fake, strings.Replace(block, `name_prefix = "orders."`, "", 1))
+	writeExample(w, fake, fmt.Sprint(w.Outputs()["import_blocks"]))
+	w.Plan(tftest.Changes, "-generate-config-out=topics.tf").Contains(t, "Plan: 6 to import, 0 to add, 0 to change")
+}
+
+func TestDocs_FirstTimelineExamplesHaveRealDates(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.CreateTopic(t, "orders.created", 1, nil)
+
+	for _, page := range []string{"data-sources/retention_timeline.md", "functions/retention_timeline.md"} {
+		w := tftest.NewWorkspace(t, "")
+		writeExample(w, fake, blocksOf(docs(page), "terraform")[0])
+		got := w.Apply(tftest.Success)
+		got.Contains(t, `deleted_by = "2026-02-`)
+		got.Omits(t, "1970-")
+	}
+}
+
 func TestDocs_PrefixValidationRejectsAnEmptyPrefix(t *testing.T) {
 	t.Parallel()
-	blocks := blocksOf(readText(root+"docs/guides/migrating.md"), "terraform")
-	i := slices.IndexFunc(blocks, func(block string) bool { return strings.HasPrefix(block, `variable "prefix"`) })
+	block := blockWith(docs("guides/migrating.md"), `variable "prefix"`)
 
-	tftest.NewWorkspace(t, blocks[i]).Plan(tftest.Failure, "-var=prefix=").Contains(t, "every topic")
+	tftest.NewWorkspace(t, block).Plan(tftest.Failure, "-var=prefix=").Contains(t, "every topic")
 }

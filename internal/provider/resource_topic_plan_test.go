@@ -214,8 +214,9 @@ func TestWholeNumbers(t *testing.T) {
 	t.Parallel()
 	for configuration, wantText := range map[string][]string{
 		"provider \"kafkastorage\" {\n  storage_quota {\n    capacity_bytes = 10 / 4\n    limit_percent = 87.5\n" +
-			"  }\n}\n" + topic("t", 1, ""): {
+			"    disk_limit_percent = 0.85\n  }\n}\n" + topic("t", 1, ""): {
 			"storage_quota.capacity_bytes = 2.5.", "storage_quota.limit_percent = 87.5.",
+			"storage_quota.disk_limit_percent = 0.85 is a percentage: for 85 %, write 85.",
 		},
 		"resource \"kafkastorage_topic\" \"t\" {\n  name = \"t\"\n  partitions = 10 / 4\n  replication_factor = " +
 			"1e30\n}\n": {

@@ -258,7 +258,7 @@ func argumentsIn(block string) map[string]schema.Attribute {
 			percentage := []validator.Int64{int64validator.Between(1, 100)}
 			attributes[name] = schema.Int64Attribute{
 				MarkdownDescription: text,
-				CustomType:          tfvalue.WholeNumber{},
+				CustomType:          tfvalue.WholeNumber{IsPercentage: true},
 				Optional:            true,
 				Validators:          percentage,
 			}

@@ -28,6 +28,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
 // Sources of a setting, other than a specific environment variable.
@@ -253,7 +254,11 @@ func (r *settingsReader) integer(argument string, fallback, most int64) int64 {
 
 	parsed, err := strconv.ParseInt(text, 10, 64)
 	if err != nil || parsed < 1 || parsed > most {
-		r.invalid(argument, text, "a whole number from 1 to "+strconv.FormatInt(most, 10))
+		want := "a whole number from 1 to " + strconv.FormatInt(most, 10)
+		if fix := units.SuggestPercent(text); most == 100 && fix != "" {
+			want += ": " + fix
+		}
+		r.invalid(argument, text, want)
 	}
 
 	return parsed

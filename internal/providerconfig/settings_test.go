@@ -253,7 +253,7 @@ func TestConnectionSettings_Errors(t *testing.T) {
 		{"", "KAFKASTORAGE_ADVICE=no", `KAFKASTORAGE_ADVICE = "no" must be true or false`},
 
 		{`"platform": "event_streams", "storage_quota": {}`, "", "Set storage_quota.capacity_bytes (or " +
-			"KAFKASTORAGE_CAPACITY_BYTES in the environment): storage_quota needs it."},
+			"KAFKASTORAGE_CAPACITY_BYTES in the environment): a storage limit on IBM Event Streams needs it."},
 		{"", "KAFKASTORAGE_LIMIT_PERCENT=101", "a whole number from 1 to 100"},
 		{"", "KAFKASTORAGE_ENFORCEMENT=none", "one of strict, error, warn, off"},
 
@@ -322,10 +322,11 @@ func TestConnectionSettings_Accounting(t *testing.T) {
 			platform: "kafka", quota: "null", environment: "KAFKASTORAGE_ACCOUNTING=measured",
 			want: storagelimit.Measured, enforced: true,
 		},
-		{platform: "kafka", quota: `{"accounting": "reserved"}`, err: "Set storage_quota.capacity_bytes"},
-		{platform: "kafka", quota: `{"topic_prefix": "a."}`, err: "Set storage_quota.capacity_bytes"},
+		{platform: "kafka", quota: `{"accounting": "reserved"}`, err: `accounting = "reserved" needs it`},
+		{platform: "kafka", quota: `{"topic_prefix": "a."}`, err: "topic_prefix needs it"},
+		{platform: "kafka", quota: "{}", environment: "KAFKASTORAGE_DISK_LIMIT_PERCENT=0.85", err: "write 85"},
 		{platform: "kafka", quota: `{"topic_prefix": "a.", "accounting": "measured"}`, err: "topic_prefix needs it"},
-		{platform: "event_streams", quota: "{}", err: "Set storage_quota.capacity_bytes"},
+		{platform: "event_streams", quota: "{}", err: "a storage limit on IBM Event Streams needs it"},
 		{platform: "event_streams", quota: `{"accounting": "measured"}`, err: "IBM Event Streams has no disks"},
 		{platform: "msk_express", quota: "{}", environment: capacity, enforced: true},
 		{platform: "msk_express", quota: `{"accounting": "measured"}`, err: "Express brokers has no disks"},

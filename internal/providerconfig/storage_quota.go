@@ -59,10 +59,12 @@ func (r *settingsReader) accounting(settings *Settings) {
 	case isReserved && !p.HasSizeLimits:
 		r.invalid(argument, text, fmt.Sprintf(`"measured": topics on %s reserve no storage`, p.Title))
 	case needsCapacity && onlyLimitsPartitions:
-	case isReserved && !limits.HasCapacity():
-		r.missing("storage_quota.capacity_bytes", "storage_quota")
 	case hasPrefix && !limits.HasCapacity():
 		r.missing("storage_quota.capacity_bytes", "topic_prefix")
+	case isReserved && !limits.HasCapacity() && text != "":
+		r.missing("storage_quota.capacity_bytes", `accounting = "reserved"`)
+	case isReserved && !limits.HasCapacity():
+		r.missing("storage_quota.capacity_bytes", "a storage limit on "+p.Title)
 	case isMeasured:
 		limits.Accounting = accounting
 	}

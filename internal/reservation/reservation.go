@@ -77,6 +77,14 @@ func (r Reservation) Amount() Amount {
 	return Bytes(r.ReservedBytes)
 }
 
+// Keys returns the settings on which a reservation depends.
+func Keys() []string {
+	return []string{
+		topicconfig.CleanupPolicy, topicconfig.RetentionBytes, topicconfig.SegmentBytes, topicconfig.SegmentIndexBytes,
+		topicconfig.RemoteStorageEnable, topicconfig.RemoteLogCopyDisable, topicconfig.LocalRetentionBytes,
+	}
+}
+
 // Of computes a topic's reservation. The error names the invalid count or setting.
 //
 // The result is unbounded if cleanup.policy is empty (KIP-1161, Apache Kafka 4.2 and later) or retention.bytes is

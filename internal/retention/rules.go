@@ -44,6 +44,15 @@ type Rules struct {
 var ErrCompacted = errors.New("a compacted topic keeps the latest record of each key indefinitely, so it has no " +
 	"retention timeline; use a topic with cleanup.policy = delete")
 
+// Keys returns the settings on which the rules depend.
+func Keys() []string {
+	return append(topicconfig.TieredKeys(),
+		topicconfig.CleanupPolicy, topicconfig.RetentionMs, topicconfig.RetentionBytes, topicconfig.SegmentBytes,
+		topicconfig.SegmentMs, topicconfig.SegmentJitterMs, topicconfig.SegmentIndexBytes,
+		topicconfig.IndexIntervalBytes,
+		topicconfig.FileDeleteDelayMs, topicconfig.MinCompactionLagMs, "max.compaction.lag.ms")
+}
+
 // ReadRules parses a topic's effective configuration. Missing settings have Kafka's defaults.
 func ReadRules(settings topicconfig.Settings) (Rules, error) {
 	rules, compactsOnly, err := ReadDiskRules(settings)

@@ -260,7 +260,7 @@ func (l *Ledger) estimate(b plan.Bounds) size {
 	}
 
 	s := exactly(bytes)
-	s.worst = max(bytes, b.MaxBytes())
+	s.worst = max(bytes, b.MaxBytes(), b.UndeletableBytes())
 	return s
 }
 

@@ -190,6 +190,9 @@ func whyUncertain(l *Ledger, on *constraint, b *booking) string {
 			"retention, and set capacity_bytes to their size."
 	case !p.isKnown && b.reserved == 0 && planned.HasSizeLimit():
 		return "It may fill its size limit. " + whyUnmeasured(b.topic)
+	case r.Expected == 0 && planned.UndeletableBytes() > 0:
+		return fmt.Sprintf("Each of its %d partitions may grow to %s, because %s only deletes full segments. "+
+			"Use fewer partitions.", planned.Partitions, readable(planned.UndeletableBytes()), planned.Cleanup.Service)
 	case r.High > r.Expected+r.Expected/10 && b.reserved == 0:
 		return fmt.Sprintf("It is expected at %s, but its records also show %s. To allow for that, choose a "+
 			"shorter retention or set a size limit.", perSecond(r.Expected), perSecond(r.High))

@@ -40,6 +40,9 @@ func serviceScenarios() []scenario {
 
 	bought := measured
 	bought.CapacityBytes = 300 * gb
+	small := measured
+	small.CapacityBytes = 100 * gb
+	widened := []storagelimit.Proposal{change("old", inherits(platform.ApsaraMQ, 300, nil), 0)}
 	lenient := measured
 	lenient.LimitPercent = 95
 	cautious := measured
@@ -50,6 +53,13 @@ func serviceScenarios() []scenario {
 	return []scenario{
 		// 300 active segments reach 1 GiB each, although three days of traffic are only 7.8 GB.
 		{"ApsaraMQ keeps active segments", instance(0), bought, cloud(300, 30_000), rejected, "set partitions = "},
+		{"ApsaraMQ may keep a segment without a rate", instance(0), small, cloud(300, 0), mayFill, "300 partitions"},
+		{"ApsaraMQ with few partitions and no rate", instance(0), small, cloud(12, 0), passes, ""},
+		{"ApsaraMQ may keep the segments of added partitions", instance(0), small, widened, mayFill, "300 partitions"},
+		{
+			"ApsaraMQ Serverless rolls segments", instance(0).on(platform.ApsaraMQServerless), small, cloud(300, 0),
+			passes, "",
+		},
 		{"ApsaraMQ with few partitions", instance(0), bought, cloud(3, 30_000), passes, ""},
 		{"ApsaraMQ has no exception for small plans", instance(92), bought, cloud(3, 1), rejected, deletes},
 		{"ApsaraMQ deletes below a high limit", instance(88), lenient, cloud(3, 1), mayFill, deletes},

@@ -236,5 +236,6 @@ func sizeAt(b plan.Bounds, log retention.Log, r traffic.Rate) size {
 	expected := b.Project(log)
 
 	log.BytesPerDay = r.High
-	return size{expected: expected.Average, peak: expected.Peak, worst: max(expected.Peak, b.Project(log).Peak)}
+	worst := max(expected.Peak, b.Project(log).Peak, b.UndeletableBytes())
+	return size{expected: expected.Average, peak: expected.Peak, worst: worst}
 }

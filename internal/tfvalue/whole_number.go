@@ -15,11 +15,17 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/types"
 	"github.com/hashicorp/terraform-plugin-framework/types/basetypes"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
 // WholeNumber is an Int64 type with a helpful error for values such as 10 / 4. The framework's type fails during
 // conversion, before any validator runs, with a message that blames the provider.
-type WholeNumber struct{ basetypes.Int64Type }
+type WholeNumber struct {
+	basetypes.Int64Type
+	// IsPercentage changes the advice for a fraction, which rounding would turn into 0 or 1 %.
+	IsPercentage bool
+}
 
 // Equal also accepts Int64Type, because the values of this type are plain Int64 values.
 func (t WholeNumber) Equal(other attr.Type) bool {
@@ -44,6 +50,9 @@ func (t WholeNumber) Validate(ctx context.Context, in tftypes.Value, at path.Pat
 	var given big.Float
 	_ = in.As(&given)
 	title, detail := "Value must be a whole number", "= "+given.Text('g', 20)+". Use floor() or ceil()"
+	if fix := units.SuggestPercent(given.Text('g', 20)); t.IsPercentage && fix != "" {
+		detail = "= " + given.Text('g', 20) + " is a percentage: " + fix
+	}
 	if given.IsInt() {
 		title, detail = "Value is too large", "must be at most 9223372036854775807"
 	}

@@ -7,6 +7,8 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
+	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
@@ -22,7 +24,8 @@ type advice struct {
 
 // adviceRules return nil if they have nothing to say. Unless noted, the source is UnifiedLog.java, Apache Kafka 4.4.
 var adviceRules = []func(*check) *advice{
-	adviseLateDeletion, adviseIgnoredRetention, adviseManySegments, adviseLargeMessages, adviseFullIndex,
+	adviseLateDeletion, adviseIgnoredRetention, adviseIgnoredTierSetting, adviseManySegments, adviseLargeMessages,
+	adviseFullIndex,
 	adviseNoLocalSavings, adviseShortLocalRetention, adviseInheritedInfiniteRetention,
 	adviseInheritedSizeLimit, adviseEmptyPolicy,
 }
@@ -104,6 +107,28 @@ func adviseIgnoredRetention(c *check) *advice {
 		}
 	}
 	return nil
+}
+
+// adviseIgnoredTierSetting leaves a topic alone that has been tiered, because some services still apply its settings.
+func adviseIgnoredTierSetting(c *check) *advice {
+	if !c.isUntiered() || c.wasTiered() || c.Overridden[MSKDisablePolicy] {
+		return nil
+	}
+
+	defaults := KafkaDefaults()
+	ignored := slices.DeleteFunc(TieredKeys(), func(key string) bool {
+		isAllowed := c.Service == nil || c.Service.Allows(key) // otherwise that is the warning
+		return !isAllowed || !c.Overridden[key] || c.Unknown[key] || Equal(key, c.After[key], defaults[key])
+	})
+	if len(ignored) == 0 {
+		return nil
+	}
+
+	return &advice{
+		title: "Setting has no effect without tiered storage", involved: ignored, extent: float64(len(ignored)),
+		text: fmt.Sprintf("is not tiered, so Kafka ignores %s. Remove that, or enable tiered storage.",
+			strings.Join(ignored, " and ")),
+	}
 }
 
 // maxSegments exhausts Linux's default vm.max_map_count of 65,530, at two index files per segment (Apache Kafka

@@ -65,11 +65,19 @@ func topicValue(brokerKey, value string) string {
 // misnomers are the names that IBM's page on reserved disk usage gives to two of Kafka's settings.
 var misnomers = map[string]string{"log.segment.size": SegmentBytes, "segment.index.size": SegmentIndexBytes}
 
-// CheckNames rejects other names of topic settings, which a calculation would silently ignore.
-func (s Settings) CheckNames() error {
+// CheckNames rejects other names and misspellings of the settings that a calculation uses, which it would silently
+// ignore. Other unknown names pass, because services have settings of their own.
+func (s Settings) CheckNames(used []string) error {
 	for _, key := range s.Keys() {
 		if topicKey, value, isOther := TopicKey(key, s[key]); isOther {
 			return fmt.Errorf("%s is not a topic setting; use %q = %q", key, topicKey, value)
+		}
+
+		if _, isKnown := SpecOf(key); isKnown {
+			continue
+		}
+		if nearest := Nearest(key, used); nearest != "" && nearest != key {
+			return fmt.Errorf("%q is not a topic setting; use %q", key, nearest)
 		}
 	}
 	return nil

@@ -204,6 +204,13 @@ var ruleCases = []struct {
 		{"", "cleanup.policy=compact retention.bytes=5", "cleanup.policy=compact,delete retention.bytes=5"},
 		{"", "cleanup.policy=compact -> cleanup.policy=compact retention.ms=999999999", "cleanup.policy=compact"},
 	}},
+	{"Setting has no effect without tiered storage", []boundary{
+		{"", "local.retention.ms=3600000", "tiered local.retention.ms=3600000"},
+		{"", "local.retention.bytes=5", "local.retention.bytes=-2 remote.storage.enable=false"},
+		{"", "remote.log.copy.disable=true", "remote.log.copy.disable=true unknown=remote.storage.enable"},
+		{"", "-> local.retention.ms=3600000", "local.retention.ms=3600000 -> local.retention.ms=3600000 flush.ms=5"},
+		{"", "local.retention.ms=3600000", "tiered local.retention.ms=3600000 -> local.retention.ms=3600000 consent"},
+	}},
 	{"Topic can have too many segments", []boundary{
 		{"", "replicas=50 segment.ms=1000 retention.ms=2592000000", "replicas=50 segment.ms=3600000"},
 		{

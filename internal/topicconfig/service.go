@@ -10,9 +10,7 @@ import (
 
 // Rules are the restrictions that a hosted service puts on topics. A zero limit is Kafka's own.
 type Rules struct {
-	NameLength Limits
-	// NotInNames are characters that Kafka allows in a name, but the service does not.
-	NotInNames    string
+	NameLength    Limits
 	MaxPartitions int64
 	// ReplicationFactor is the required one. If the service imposes it, it does not reject another but ignores it.
 	ReplicationFactor        int64
