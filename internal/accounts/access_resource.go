@@ -57,7 +57,7 @@ func (r *accessResource) Schema(_ context.Context, _ resource.SchemaRequest, res
 		Attributes: map[string]schema.Attribute{
 			"principal": schema.StringAttribute{
 				MarkdownDescription: "The principal that the ACLs apply to, such as `User:billing` or " +
-					"`User:CN=billing,O=Example`. The wildcard `User:*` matches all principals." + lengthLimit,
+					"`User:CN=billing,O=Example`. The wildcard `User:*` matches all principals.",
 				Required: true,
 			},
 			"host": schema.StringAttribute{
@@ -81,8 +81,7 @@ func (r *accessResource) Schema(_ context.Context, _ resource.SchemaRequest, res
 				Optional: true,
 			},
 			"topics": names(access.Topics, "A map from operations to topic names. A trailing `*` makes a name a "+
-				"prefix, and `*` alone matches all names. Here and in the other maps, a name has at most 32,767 "+
-				"bytes."),
+				"prefix, and `*` alone matches all names."),
 			"groups":            names(access.Groups, "A map from operations to consumer group IDs."),
 			"transactional_ids": names(access.TransactionalIDs, "A map from operations to transactional IDs."),
 			"delegation_tokens": names(access.DelegationTokens, "A map from operations to delegation token IDs."),

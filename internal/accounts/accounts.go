@@ -22,8 +22,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-const lengthLimit = " At most 32,767 bytes."
-
 // Managers are the managers of one provider process.
 type Managers struct {
 	acls         *aclManager

@@ -40,7 +40,7 @@ func newClientQuotaResource() resource.Resource {
 func (r *clientQuotaResource) Schema(_ context.Context, _ resource.SchemaRequest, resp *resource.SchemaResponse) {
 	entity := func(description string) schema.Attribute {
 		return schema.StringAttribute{
-			MarkdownDescription: description + lengthLimit,
+			MarkdownDescription: description,
 			Optional:            true,
 			Validators:          []validator.String{stringvalidator.LengthBetween(1, topicconfig.MaxStringBytes)},
 		}

@@ -50,7 +50,7 @@ func (r *scramCredentialResource) Schema(_ context.Context, _ resource.SchemaReq
 			"always has a credential.",
 		Attributes: map[string]schema.Attribute{
 			"username": schema.StringAttribute{
-				MarkdownDescription: "The name of the user, without the `User:` prefix." + lengthLimit,
+				MarkdownDescription: "The name of the user, without the `User:` prefix.",
 				Required:            true,
 				Validators:          []validator.String{stringvalidator.LengthBetween(1, topicconfig.MaxStringBytes)},
 			},

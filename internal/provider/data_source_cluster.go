@@ -86,7 +86,7 @@ func (d *clusterDataSource) Schema(_ context.Context, _ datasource.SchemaRequest
 			"limit_bytes":    schema.Int64Attribute{Computed: true, MarkdownDescription: limitDescription},
 			"enforcement": schema.StringAttribute{
 				Computed:            true,
-				MarkdownDescription: "The effective `enforcement` of the storage limit: `error`, `warn` or `off`.",
+				MarkdownDescription: "The effective `enforcement`: `strict`, `error`, `warn` or `off`.",
 			},
 			"enforcement_source": schema.StringAttribute{
 				Computed:            true,

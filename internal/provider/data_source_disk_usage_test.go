@@ -5,7 +5,6 @@ package provider_test
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -167,8 +166,7 @@ func TestDocs_NightlyChecksNoticeTraffic(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	blocks := blocksOf(docs("guides/storage-limit.md"), "terraform")
-	check := blocks[slices.IndexFunc(blocks, func(b string) bool { return strings.Contains(b, "check \"") })]
+	check := blockWith(docs("guides/storage-limit.md"), `check "`)
 	for example, code := range map[string]int{
 		check: tftest.Success, readText(root + "examples/fleet/disks/main.tf"): tftest.Failure,
 	} {
@@ -194,8 +192,7 @@ func TestDocs_TimeLeftOpensATicketOrPages(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	blocks := blocksOf(docs("guides/storage-limit.md"), "terraform")
-	example := blocks[slices.IndexFunc(blocks, func(b string) bool { return strings.Contains(b, "hours_until_limit") })]
+	example := blockWith(docs("guides/storage-limit-reference.md"), "hours_until_limit")
 	w := tftest.NewWorkspace(t, "")
 	writeExample(w, fake, example)
 

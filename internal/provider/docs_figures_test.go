@@ -13,6 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
@@ -63,18 +64,13 @@ func TestDocs_Tables(t *testing.T) {
 			return []string{grouped(untiered.ReservedBytes), grouped(tiered.ReservedBytes), grouped(remote)}
 		}},
 		{"guides/retention.md", "| bytes per second of a partition |", 3, func(row []string) []string {
-			return []string{summary(row[0], retention.Scenario{}, topicconfig.Settings{
+			return []string{summary(row[0], topicconfig.Settings{
 				topicconfig.SegmentMs:    strconv.FormatInt(must(units.ParseMs(row[1])), 10),
 				topicconfig.SegmentBytes: parsed(row[2]),
 			})}
 		}},
 		{"guides/event-streams.md", "| `retention.bytes` |", 2, func(row []string) []string {
 			return []string{eventStreams(row[0], row[1], "10 MiB", "delete", "1").Amount().String()}
-		}},
-		{"guides/apsaramq.md", "| `disk_used_percent` |", 1, func(row []string) []string {
-			return []string{summary("8192", retention.Scenario{
-				Cleanup: platform.ApsaraMQ.Storages[0].Cleanup, DiskUsedPercent: number(row[0]), FixedSegmentMs: true,
-			}, nil)}
 		}},
 	} {
 		for _, row := range tableRows(t, docs(table.page), table.columns) {
@@ -93,10 +89,9 @@ func reserved(p platform.Platform, partitions string, settings topicconfig.Setti
 }
 
 // summary returns the timeline summary for a retention of three days.
-func summary(rate string, s retention.Scenario, settings topicconfig.Settings) string {
+func summary(rate string, settings topicconfig.Settings) string {
 	rules := must(retention.ReadRules(settings.Over(topicconfig.Settings{topicconfig.RetentionMs: "259200000"})))
-	s.Rules, s.BytesPerSecond = rules, number(rate)
-	return retention.Summary(s)
+	return retention.Summary(retention.Scenario{Rules: rules, BytesPerSecond: number(rate)})
 }
 
 // The output shown in the retention guide must match its examples.
@@ -113,6 +108,51 @@ func TestDocs_RetentionOutputs(t *testing.T) {
 			t.Errorf("the guide does not show output %s:\n%s", name, text)
 		}
 	}
+}
+
+func TestDocs_MSKScenario(t *testing.T) {
+	t.Parallel()
+	page := docs("guides/msk.md")
+
+	var shown []any
+	for _, row := range tableRows(t, page, "| time in Amazon's scenario |") {
+		shown = append(shown, row[1])
+	}
+
+	outputs := tftest.NewWorkspace(t, blockWith(page, "tiered_from")).Outputs()
+	if diff := cmp.Diff(any(shown), outputs["first_segment"]); diff != "" {
+		t.Errorf("-guide +example:\n%s", diff)
+	}
+}
+
+func TestDocs_ApsaraMQFigures(t *testing.T) {
+	t.Parallel()
+	page := docs("guides/apsaramq.md")
+
+	shown := map[string]any{}
+	for _, row := range tableRows(t, page, "| `disk_used_percent` |") {
+		shown[row[0]] = row[1]
+	}
+
+	outputs := tftest.NewWorkspace(t, blockWith(page, "summaries")).Outputs()
+	if diff := cmp.Diff(any(shown), outputs["summaries"]); diff != "" {
+		t.Errorf("-guide +example:\n%s", diff)
+	}
+
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40})
+	w := tftest.NewWorkspace(t, "")
+	plan := func(code, partitions int, more string) tftest.Result {
+		body := "replication_factor = 1\n" + more
+		writeExample(w, fake, blockWith(page, "storage_quota")+topicAt("t", "orders.created", partitions, body))
+		return w.Plan(code)
+	}
+
+	need := regexp.MustCompile(`(\d+) partitions need (\d+) GiB`).FindStringSubmatch(page)
+	partitions, size := int(number(need[1])), need[2]+".0 GiB"
+	plan(tftest.Changes, partitions, "").Contains(t, titleMayRunOut, "the worst case adds "+size)
+	plan(tftest.Failure, partitions, "throughput_bytes_per_second = 30000").Contains(t, titleLimit)
+	plan(tftest.Changes, 12, "").Omits(t, "Warning")
 }
 
 // The guide must list exactly the titles of the tiered storage errors.

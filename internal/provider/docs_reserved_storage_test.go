@@ -97,7 +97,8 @@ output "peak" { value = data.kafkastorage_reserved_storage.this.peak_bytes }
 // Each directory that links the shared provider file gets its own budget.
 func TestDocs_SharedProviderFileSelectsTheBudget(t *testing.T) {
 	t.Parallel()
-	selection := regexp.MustCompile("`(capacity_bytes = local.*?)`").FindStringSubmatch(docs("guides/storage-limit.md"))
+	page := docs("guides/storage-limit-reference.md")
+	selection := regexp.MustCompile("`(capacity_bytes = local.*?)`").FindStringSubmatch(page)
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.NewWorkspace(t, "")
 	writeExample(w, fake, fmt.Sprintf(`locals { budgets = { payments = 1000, shop = 2000 } }

@@ -7,7 +7,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"os"
 	"testing"
 	"time"
 
@@ -35,7 +34,7 @@ var factories = map[string]func() (tfprotov6.ProviderServer, error){
 // onNewest selects the newest Terraform instead of the one on PATH, if .ci/test provides it.
 func onNewest(t *testing.T) {
 	t.Helper()
-	if newest := os.Getenv("NEWEST_TERRAFORM"); newest != "" {
+	if newest := tftest.Newest(); newest != "" {
 		t.Setenv("TF_ACC_TERRAFORM_PATH", newest)
 	}
 }

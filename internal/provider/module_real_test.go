@@ -6,7 +6,6 @@
 package provider_test
 
 import (
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -67,13 +66,25 @@ data "kafkastorage_retention_timeline" "this" {
 `
 
 func TestRealModule_PassesTerraformTest(t *testing.T) {
-	c := freshSecure(t)
+	passTerraformTest(t, tftest.NewWorkspace(t, ""), "")
+}
+
+// From Terraform 1.13 on, one process then serves all runs.
+func TestRealModule_PassesWithAProviderBlock(t *testing.T) {
 	w := tftest.NewWorkspace(t, "")
+	w.UseNewest()
+	passTerraformTest(t, w, "provider \"kafkastorage\" {}\n").Contains(t, titleOneByOne)
+}
+
+func passTerraformTest(t *testing.T, w *tftest.Workspace, providerInTestFile string) tftest.Result {
+	t.Helper()
+	c := freshSecure(t)
 	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], w.Env["KAFKASTORAGE_TLS_ENABLED"] = c.Bootstrap(), "false"
-	if err := os.CopyFS(w.Dir+"/tests", os.DirFS(root+"examples/module/tests")); err != nil {
-		t.Fatal(err)
-	}
-	w.WriteFiles(map[string]string{"main.tf": readText(root + "examples/module/main.tf"), "data.tf": otherDataSources})
+	w.Env["KAFKASTORAGE_DISK_LIMIT_PERCENT"] = "100"
+	w.WriteFiles(map[string]string{
+		"main.tf": readText(root + "examples/module/main.tf"), "data.tf": otherDataSources,
+		"service.tftest.hcl": providerInTestFile + readText(root+"examples/module/tests/service.tftest.hcl"),
+	})
 
 	got := w.MustRun(tftest.Success, "test", "-no-color")
 	got.Contains(t, "3 passed, 0 failed")
@@ -87,4 +98,5 @@ func TestRealModule_PassesTerraformTest(t *testing.T) {
 	if c.has("module-test.events") || strings.Contains(strings.Join(objects, "\n"), "module-test") {
 		t.Errorf("the teardown has left the topic or one of %q", objects)
 	}
+	return got
 }

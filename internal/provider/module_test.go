@@ -12,11 +12,24 @@ import (
 
 const titleOneByOne = "Resources are checked one by one in this test"
 
-// Each of the topics fits alone, but no two of them do.
 func TestModule_ForgetsEarlierRuns(t *testing.T) {
 	t.Parallel()
+	planOneTopicInEachRun(t, tftest.NewWorkspace(t, ""))
+}
+
+// From Terraform 1.13 on, one process serves all runs. Its warning shows that it has noticed.
+func TestModule_SharedProcessForgetsEarlierRuns(t *testing.T) {
+	t.Parallel()
+	w := tftest.NewWorkspace(t, "")
+	w.UseNewest()
+	planOneTopicInEachRun(t, w).Contains(t, titleOneByOne)
+}
+
+// planOneTopicInEachRun tests topics of which each fits alone, but no two do.
+func planOneTopicInEachRun(t *testing.T, w *tftest.Workspace) tftest.Result {
+	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
-	w := tftest.NewWorkspace(t, "variable \"name\" {}\n"+topicAt("t", "${var.name}", 3, gibibyte))
+	w.Write("variable \"name\" {}\n" + topicAt("t", "${var.name}", 3, gibibyte))
 	run := func(label, name, command string) string {
 		return "run \"" + label + "\" {\ncommand = " + command + "\nvariables {\nname = \"" + name + "\"\n}\n}\n"
 	}
@@ -25,10 +38,12 @@ func TestModule_ForgetsEarlierRuns(t *testing.T) {
 		"main.tftest.hcl": eventStreams(fake, 6<<30, "") +
 			run("one", "a", "plan") + run("two", "b", "plan") + run("three", "b", "apply") + run("four", "c", "plan"),
 	})
-	w.MustRun(tftest.Failure, "test", "-no-color").Contains(t, "3 passed, 1 failed", titleLimit)
+	got := w.MustRun(tftest.Failure, "test", "-no-color")
+	got.Contains(t, "3 passed, 1 failed", titleLimit)
 	if fake.Has("b") {
 		t.Error("the teardown has left the topic")
 	}
+	return got
 }
 
 // Only a test file with a provider block may weaken the checks.

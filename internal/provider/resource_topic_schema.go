@@ -67,8 +67,7 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 				MarkdownDescription: "Topic-level overrides, keyed by Kafka setting name, such as " +
 					"`\"retention.bytes\"`. The map is authoritative: unlisted settings revert to the cluster " +
 					"default, except replication throttles and, unless `remote.storage.enable` is listed, tiered " +
-					"storage settings. Equivalent values, such as `\"0.50\"` and `\"0.5\"`, cause no diff. " +
-					"A name or value has at most 32,767 bytes.",
+					"storage settings. Equivalent values, such as `\"0.50\"` and `\"0.5\"`, cause no diff.",
 				ElementType: types.StringType,
 				Optional:    true,
 			},

@@ -44,7 +44,7 @@ type argument struct {
 var providerArguments = append([]argument{
 	{"bootstrap_servers", kindList, envIncumbentServers, "Brokers for the initial connection, as `host:port`. " +
 		"Default port: 9092."},
-	{"client_id", kindString, "", "Client ID for broker logs and quotas, of at most 32,767 bytes. " +
+	{"client_id", kindString, "", "Client ID for broker logs and quotas. " +
 		"Default: `terraform-provider-kafkastorage`."},
 	{
 		"proxy_url", kindSecret, "",
@@ -216,8 +216,8 @@ func Schema() schema.Schema {
 				"content or the path of a PEM file."),
 			"sasl": sasl,
 			"storage_quota": block("storage_quota", "Limits each of the brokers' disks and, with `capacity_bytes`, "+
-				"the total. Without this block, a limit is only enforced if one of its environment variables is set, "+
-				"other than those of `enforcement` and `limit_percent`."),
+				"the total. The environment variables of its arguments also turn it on, except that those of "+
+				"`enforcement` and `limit_percent` do nothing alone."),
 		},
 	}
 }

@@ -41,3 +41,14 @@ func SkipBelow(t *testing.T, minimum string) {
 		t.Skipf("Terraform CLI version %s is below minimum version %s", current, minimum)
 	}
 }
+
+// Newest returns the path of the newest Terraform, or "" unless .ci/test provides it.
+func Newest() string { return os.Getenv("NEWEST_TERRAFORM") }
+
+// UseNewest makes the workspace run the newest Terraform instead of the one on PATH, or skips the test.
+func (w *Workspace) UseNewest() {
+	w.T.Helper()
+	if w.terraform = Newest(); w.terraform == "" {
+		w.T.Skip("only CI installs the newest Terraform")
+	}
+}

@@ -53,6 +53,8 @@ type Workspace struct {
 	Env map[string]string
 	// Header is prepended to every configuration, and usually contains the provider block.
 	Header string
+
+	terraform string // the program to run
 }
 
 // NewWorkspace writes a configuration into a new temporary directory.
@@ -62,7 +64,7 @@ func NewWorkspace(t *testing.T, configuration string) *Workspace {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w := &Workspace{T: t, Dir: t.TempDir(), Env: map[string]string{}}
+	w := &Workspace{T: t, Dir: t.TempDir(), Env: map[string]string{}, terraform: "terraform"}
 	rc := filepath.Join(t.TempDir(), "terraformrc")
 	override := fmt.Sprintf("provider_installation {\n  dev_overrides {\n    %q = %q\n  }\n  direct {}\n}\n",
 		"kafkastorage/kafkastorage", provider)
@@ -112,7 +114,7 @@ type Process struct {
 // Start starts a terraform command and does not wait for it.
 func (w *Workspace) Start(arguments ...string) *Process {
 	w.T.Helper()
-	return w.StartProgram("terraform", arguments...)
+	return w.StartProgram(w.terraform, arguments...)
 }
 
 // StartProgram starts any program in the workspace's directory and environment.

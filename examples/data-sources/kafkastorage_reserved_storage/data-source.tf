@@ -36,5 +36,5 @@ data "kafkastorage_reserved_storage" "this" {
 }
 
 output "storage_left" {
-  value = data.kafkastorage_reserved_storage.this.available_bytes
+  value = data.kafkastorage_reserved_storage.this.headroom_bytes
 }

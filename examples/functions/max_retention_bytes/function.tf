@@ -20,7 +20,8 @@ variable "share" {
 data "kafkastorage_cluster" "this" {}
 
 locals {
-  topic  = { partitions = 6, replication_factor = 3 }
+  # Each replica reserves one more segment. With the default of 1 GiB, that would take 18 GiB of the share.
+  topic  = { partitions = 6, replication_factor = 3, config = { "segment.bytes" = 134217728 } }
   budget = coalesce(data.kafkastorage_cluster.this.limit_bytes, 0) # null without capacity_bytes
 
   retention_bytes = provider::kafkastorage::max_retention_bytes(
@@ -32,7 +33,7 @@ resource "kafkastorage_topic" "this" {
   name               = var.name
   partitions         = local.topic.partitions
   replication_factor = local.topic.replication_factor
-  config             = { "retention.bytes" = local.retention_bytes }
+  config             = merge(local.topic.config, { "retention.bytes" = local.retention_bytes })
 
   lifecycle {
     precondition {

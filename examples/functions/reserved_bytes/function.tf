@@ -14,13 +14,8 @@ variable "topic" {
   }
 
   validation {
-    condition     = provider::kafkastorage::reserved_bytes(var.topic, { platform = "event_streams" }) != null
-    error_message = "Set retention.bytes: without it the topic has no size limit."
-  }
-
-  validation {
-    condition     = coalesce(provider::kafkastorage::reserved_bytes(var.topic, { platform = "event_streams" }), 0) <= 53687091200
-    error_message = "A topic may reserve at most 50 GiB."
+    condition     = try(provider::kafkastorage::reserved_bytes(var.topic, { platform = "event_streams" }) <= 53687091200, false)
+    error_message = "The topic must be valid, have a size limit, and reserve at most 50 GiB."
   }
 }
 

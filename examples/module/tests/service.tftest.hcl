@@ -1,8 +1,5 @@
-# Set the connection to a test cluster in the environment, and run terraform test in the module's directory.
-provider "kafkastorage" {
-  storage_quota {}
-}
-
+# Configure the provider for a test cluster in the environment, and run terraform test in the module's directory.
+# KAFKASTORAGE_DISK_LIMIT_PERCENT=85 turns on the storage limit.
 variables {
   name     = "module-test"
   password = "only-for-this-test"
