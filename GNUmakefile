@@ -71,7 +71,7 @@ test-race: export GOFLAGS := $(shell go env GOFLAGS) -race
 test-race: export GORACE := halt_on_error=1 atexit_sleep_ms=0
 test-race: tests := Server|Requests|TopicList|StorageLimit_(Rejects|Counts)|Access_(Grants|Moves|Reports)|Validation|Accounts_Lifecycle
 test-race:
-	@.ci/test -tags= ./internal/kafka
+	@.ci/test -tags= ./internal/kafka/...
 	@.ci/terraform any .ci/test -tags= -run '^Test($(tests))' ./internal/provider ./internal/accounts
 
 # Runs the tests that depend on a version: on the oldest and newest Terraform, on OpenTofu, and on older Kafka.

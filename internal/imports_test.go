@@ -17,12 +17,12 @@ const module = "github.com/kafkastorage/terraform-provider-kafkastorage"
 // and the values of package platform.
 var layers = []string{
 	"saturating", "units", "problem", "topicconfig", "reservation", "placement", "measurement", "retention", "platform",
-	"access", "plan", "traffic", "storagelimit", "report", "kafka", "tfvalue", "functions", "providerconfig", "server",
-	"tfrun", "accounts", "provider", "kafkatest", "tftest", "cmd",
+	"access", "plan", "traffic", "storagelimit", "report", "kafka/conn", "kafka", "tfvalue", "functions",
+	"providerconfig", "server", "tfrun", "accounts", "provider", "kafkatest", "tftest", "cmd",
 }
 
 // pure packages are deterministic: they use no Kafka client, Terraform, clock or I/O.
-var pure = layers[:slices.Index(layers, "kafka")]
+var pure = layers[:slices.Index(layers, "kafka/conn")]
 
 // impure lists the standard packages, including their subpackages, that pure packages must not import.
 var impure = []string{
@@ -32,7 +32,7 @@ var impure = []string{
 
 // restrictedModules lists the only packages that may import a module, in their tests as well.
 var restrictedModules = map[string][]string{
-	"github.com/twmb/franz-go": {"kafka", "kafkatest"},
+	"github.com/twmb/franz-go": {"kafka/conn", "kafka", "kafkatest"},
 	"github.com/hashicorp/terraform-plugin-": {
 		"tfvalue", "functions", "providerconfig", "server", "tfrun", "accounts", "provider", "main",
 	},
@@ -79,6 +79,7 @@ func TestImports_ViolationsAreDetected(t *testing.T) {
 		{"/internal/measurement", module + "/internal/kafka", true, true},
 		{"/internal/measurement", "golang.org/x/sync/errgroup", false, true},
 		{"/internal/cmd/figures", "os", false, false},
+		{"/internal/kafka/conn", module + "/internal/kafka", false, true},
 		{"/internal/kafka", module + "/internal/kafkatest", false, true},
 		{"/internal/kafka", module + "/internal/kafkatest", true, false},
 		{"/internal/provider", "github.com/twmb/franz-go/pkg/kgo", true, true},
@@ -123,7 +124,8 @@ func importViolation(from, imported string, test bool) string {
 	return ""
 }
 
-// nameOf returns the directory below internal, "main" for the module root, or "" for another module.
+// nameOf returns the layer of a package or else its directory below internal, "main" for the module root, or "" for
+// another module.
 func nameOf(path string) string {
 	path, ours := strings.CutPrefix(path, module)
 	parts := strings.Split(path, "/") // "", "internal", "kafka"
@@ -132,6 +134,9 @@ func nameOf(path string) string {
 	}
 	if path == "" {
 		return "main"
+	}
+	if name := strings.TrimPrefix(path, "/internal/"); slices.Contains(layers, name) {
+		return name
 	}
 
 	return parts[min(2, len(parts)-1)]

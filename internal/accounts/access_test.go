@@ -12,6 +12,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
@@ -246,7 +247,7 @@ func TestAccess_PrincipalMissingFromTheList(t *testing.T) {
 func TestAccess_ExistingInvalidACLStaysManageable(t *testing.T) {
 	t.Parallel()
 	fake, w := onFake(t)
-	client := must(kafka.New(kafka.Config{Servers: strings.Split(fake.Bootstrap(), ",")}))
+	client := must(kafka.New(conn.Config{Servers: strings.Split(fake.Bootstrap(), ",")}, kafka.Options{}))
 	defer client.Close()
 	invalid := access.ACL{
 		Identity: access.Identity{Principal: "User:app", Host: access.Wildcard},

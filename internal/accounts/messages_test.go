@@ -14,6 +14,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
@@ -53,8 +54,8 @@ func TestClientQuota_UnchangedInvalidValuesAreAccepted(t *testing.T) {
 func managersOnFake(t *testing.T) *Managers {
 	t.Helper()
 	servers := strings.Split(kafkatest.StartFake(t, kafkatest.FakeOptions{}).Bootstrap(), ",")
-	settings := providerconfig.Settings{Platform: platform.Kafka, Kafka: kafka.Config{Servers: servers}}
-	client, err := kafka.New(settings.Kafka)
+	settings := providerconfig.Settings{Platform: platform.Kafka, Kafka: conn.Config{Servers: servers}}
+	client, err := kafka.New(settings.Kafka, kafka.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,7 +86,7 @@ func TestMessages_ACLOwnership(t *testing.T) {
 		s.acls.finishWrite(t.Context(), "", acls, kafka.ErrACLsNotVisible),
 	)
 
-	s.acls.settings.AdoptExisting, s.acls.settings.Kafka.SASL = true, &kafka.SASL{Mechanism: kafka.AWSIAM}
+	s.acls.settings.AdoptExisting, s.acls.settings.Kafka.SASL = true, &conn.SASL{Mechanism: conn.AWSIAM}
 	all = slices.Concat(all,
 		s.acls.checkUnlisted(acls[:1], true), s.acls.checkSideEffects(t.Context(), access.Change{}))
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 )
 
@@ -33,7 +34,7 @@ func newScramIdentity(username, mechanism string) scramIdentity {
 }
 
 func (i scramIdentity) credential() kafka.Credential {
-	mechanism, _ := kafka.ParseMechanism(i.Mechanism.ValueString())
+	mechanism, _ := conn.ParseMechanism(i.Mechanism.ValueString())
 	return kafka.Credential{User: i.Username.ValueString(), Mechanism: mechanism.ProtocolName()}
 }
 

@@ -235,7 +235,8 @@ func TestSettingsArgument_RejectsMisspellingsOfUsedSettings(t *testing.T) {
 	}{
 		{retention.Keys(), func(s topicconfig.Settings) string { return fmt.Sprint(retention.ReadDiskRules(s)) }},
 		{reservation.Keys(), func(s topicconfig.Settings) string {
-			return fmt.Sprint(platform.Kafka.Reservation.Of(reservation.Input{Partitions: 1, ReplicationFactor: 1, Settings: s}))
+			topic := reservation.Input{Partitions: 1, ReplicationFactor: 1, Settings: s}
+			return fmt.Sprint(platform.Kafka.Reservation.Of(topic))
 		}},
 	}
 	topics := []topicconfig.Settings{
@@ -248,7 +249,9 @@ func TestSettingsArgument_RejectsMisspellingsOfUsedSettings(t *testing.T) {
 		for key := range topicconfig.KafkaDefaults() {
 			isUsed := slices.ContainsFunc(topics, func(overrides topicconfig.Settings) bool {
 				topic := overrides.Over(topicconfig.KafkaDefaults())
-				with := func(value string) string { return calculation.result(topicconfig.Settings{key: value}.Over(topic)) }
+				with := func(value string) string {
+					return calculation.result(topicconfig.Settings{key: value}.Over(topic))
+				}
 				return with("7") != with(topic[key]) || with("true") != with(topic[key])
 			})
 

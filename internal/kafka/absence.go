@@ -7,6 +7,8 @@ import (
 	"context"
 	"maps"
 	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 )
 
 // secondOpinion confirms that ACLs, credentials or quotas are absent, because a broker that has just restarted can list
@@ -18,7 +20,7 @@ type secondOpinion[Key comparable, Value any] struct {
 // complete adds those of the wanted keys to found that another broker lists. After the first write of this process it
 // adds nothing, because the listing could contain what has been deleted since.
 func (o *secondOpinion[Key, Value]) complete(
-	ctx context.Context, w *writer, found map[Key]Value, wanted []Key, list func(sender) (map[Key]Value, error),
+	ctx context.Context, w *writer, found map[Key]Value, wanted []Key, list func(conn.Sender) (map[Key]Value, error),
 ) error {
 	missing := slices.DeleteFunc(slices.Clone(wanted), func(key Key) bool { _, isFound := found[key]; return isFound })
 	if len(missing) == 0 || w.wrote.Load() {
@@ -36,7 +38,7 @@ func (o *secondOpinion[Key, Value]) complete(
 
 // listTwice merges the lists of the first two brokers that return one.
 func listTwice[Key comparable, Value any](
-	ctx context.Context, c *connection, list func(sender) (map[Key]Value, error),
+	ctx context.Context, c *connection, list func(conn.Sender) (map[Key]Value, error),
 ) (map[Key]Value, error) {
 	brokers, err := c.liveBrokers(ctx)
 	if err != nil || len(brokers) < 2 {
@@ -45,7 +47,7 @@ func listTwice[Key comparable, Value any](
 
 	merged, responses := map[Key]Value{}, 0
 	for _, broker := range brokers {
-		listed, err := list(oneBroker{c, broker.ID})
+		listed, err := list(c.Broker(broker.ID))
 		if err != nil {
 			continue
 		}

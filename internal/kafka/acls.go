@@ -14,6 +14,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 )
 
 // aclBatchSize is the number of ACLs in one request. A KRaft controller rejects more than 10,000 (AclControlManager),
@@ -94,7 +95,7 @@ func (a *ACLs) Existing(ctx context.Context, acls access.Set) (access.Set, error
 		return nil, err
 	}
 
-	list := func(from sender) (map[access.ACL]bool, error) { return describeACLs(ctx, from, nil) }
+	list := func(from conn.Sender) (map[access.ACL]bool, error) { return describeACLs(ctx, from, nil) }
 	return found, a.absent.complete(ctx, a.writer, found, acls.Sorted(), list)
 }
 
@@ -170,10 +171,10 @@ func (a *ACLs) write(ctx context.Context, acls access.Set, send func(context.Con
 
 // await polls until a broker shows all of the ACLs or none of them. Brokers lag behind the controller.
 func (a *ACLs) await(ctx context.Context, acls access.Set, present bool) error {
-	ctx, cancel := a.conn.withTimeout(ctx, a.conn.config.RequestTimeout)
+	ctx, cancel := a.conn.WithRequestTimeout(ctx)
 	defer cancel()
 
-	return a.conn.retry(ctx, func() error {
+	return a.conn.Retry(ctx, func() error {
 		shown := access.Set{}
 		for _, identity := range acls.Identities() {
 			found, err := describeACLs(ctx, a.conn, &identity)
@@ -188,7 +189,7 @@ func (a *ACLs) await(ctx context.Context, acls access.Set, present bool) error {
 
 		for acl := range acls {
 			if shown[acl] != present {
-				return retriable(fmt.Errorf("%w of %v", ErrACLsNotVisible, acl))
+				return conn.Retriable(fmt.Errorf("%w of %v", ErrACLsNotVisible, acl))
 			}
 		}
 		return nil

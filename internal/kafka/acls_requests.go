@@ -11,6 +11,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 )
 
 // aclOperations are the operations, indexed by their codes (AclOperation, Kafka 4.4). kmsg lacks the last one.
@@ -78,7 +79,7 @@ func aclFilters(acl access.ACL) []kmsg.DeleteACLsRequestFilter {
 }
 
 // describeACLs lists the ACLs of an identity, or all ACLs if it is nil. It omits unknown resource types and operations.
-func describeACLs(ctx context.Context, from sender, identity *access.Identity) (access.Set, error) {
+func describeACLs(ctx context.Context, from conn.Sender, identity *access.Identity) (access.Set, error) {
 	request := kmsg.NewPtrDescribeACLsRequest()
 	request.ResourceType, request.ResourcePatternType = kmsg.ACLResourceTypeAny, kmsg.ACLResourcePatternTypeAny
 	request.Operation, request.PermissionType = kmsg.ACLOperationAny, kmsg.ACLPermissionTypeAny
@@ -87,7 +88,7 @@ func describeACLs(ctx context.Context, from sender, identity *access.Identity) (
 		request.PermissionType = permissionType(*identity)
 	}
 
-	response, broker, err := sendRequest[*kmsg.DescribeACLsResponse](ctx, from, request)
+	response, broker, err := conn.Request[*kmsg.DescribeACLsResponse](ctx, from, request)
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +124,7 @@ func (a *ACLs) sendCreate(ctx context.Context, acls []access.ACL) error {
 		request.Creations = append(request.Creations, aclCreation(acl))
 	}
 
-	response, broker, err := sendRequest[*kmsg.CreateACLsResponse](ctx, a.conn, request)
+	response, broker, err := conn.Request[*kmsg.CreateACLsResponse](ctx, a.conn, request)
 	if err != nil {
 		return err
 	}
@@ -139,7 +140,7 @@ func (a *ACLs) sendDelete(ctx context.Context, acls []access.ACL) error {
 		request.Filters = append(request.Filters, aclFilters(acl)...)
 	}
 
-	response, broker, err := sendRequest[*kmsg.DeleteACLsResponse](ctx, a.conn, request)
+	response, broker, err := conn.Request[*kmsg.DeleteACLsResponse](ctx, a.conn, request)
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
@@ -25,7 +26,7 @@ func clientWithResponse(t *testing.T, response kmsg.Response) *Client {
 		return response, nil, true
 	})
 
-	client, err := New(Config{Servers: strings.Split(fake.Bootstrap(), ",")})
+	client, err := New(conn.Config{Servers: strings.Split(fake.Bootstrap(), ",")}, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

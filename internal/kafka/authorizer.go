@@ -12,6 +12,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 )
 
 // Authorizer reads the facts that, together with the ACLs, determine the effect of an ACL change.
@@ -57,7 +58,7 @@ func (a *Authorizer) Default(ctx context.Context) (access.Default, error) {
 			ResourceName: strconv.FormatInt(broker.ID, 10),
 			ConfigNames:  []string{allowEveryone},
 		}}
-		response, _, err := sendRequest[*kmsg.DescribeConfigsResponse](ctx, oneBroker{a.conn, broker.ID}, request)
+		response, _, err := conn.Request[*kmsg.DescribeConfigsResponse](ctx, a.conn.Broker(broker.ID), request)
 		if err == nil {
 			return defaultFrom(response), nil
 		}
@@ -81,9 +82,9 @@ func defaultFrom(response *kmsg.DescribeConfigsResponse) access.Default {
 // ResourceNames returns the sorted names of the topics, groups or transactional IDs that the caller can see. The
 // result only refines warnings, so a failure yields a partial list instead of an error.
 func (a *Authorizer) ResourceNames(ctx context.Context, kind access.Type) []string {
-	ctx, cancel := a.conn.withTimeout(ctx, a.conn.config.RequestTimeout)
+	ctx, cancel := a.conn.WithRequestTimeout(ctx)
 	defer cancel()
-	admin := kadm.NewClient(a.conn.kgo)
+	admin := kadm.NewClient(a.conn.Library())
 
 	var names []string
 	switch kind {

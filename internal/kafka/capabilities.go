@@ -14,6 +14,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 	"github.com/twmb/franz-go/pkg/kversion"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
@@ -72,7 +73,7 @@ func (c *ClusterReader) readCapabilities(ctx context.Context) (Capabilities, err
 		versionsErr, valuesErr error
 	)
 	requests.Go(func() {
-		versions, _, versionsErr = sendRequest[*kmsg.ApiVersionsResponse](ctx, c.conn, kmsg.NewPtrApiVersionsRequest())
+		versions, _, versionsErr = conn.Request[*kmsg.ApiVersionsResponse](ctx, c.conn, kmsg.NewPtrApiVersionsRequest())
 	})
 	requests.Go(func() {
 		values, valuesErr = c.brokerSettings(ctx, metadata, tieringEnable, checkIntervalMs, taskIntervalMs)
@@ -104,13 +105,13 @@ func (c *ClusterReader) brokerSettings(
 	ctx context.Context, snapshot *Snapshot, names ...string,
 ) (values map[string]string, err error) {
 	for i, broker := range snapshot.Brokers {
-		var to sender = oneBroker{c.conn, broker.ID}
+		to := c.conn.Broker(broker.ID)
 		if i+1 == len(snapshot.Brokers) {
 			to = c.conn // which waits for the last broker, and explains a failure
 		}
 
 		values, err = describeBroker(ctx, to, broker, names)
-		var unreachable *UnreachableError
+		var unreachable *conn.UnreachableError
 		if !errors.As(err, &unreachable) || ctx.Err() != nil {
 			break
 		}
@@ -120,7 +121,7 @@ func (c *ClusterReader) brokerSettings(
 }
 
 func describeBroker(
-	ctx context.Context, to sender, of placement.Broker, names []string,
+	ctx context.Context, to conn.Sender, of placement.Broker, names []string,
 ) (map[string]string, error) {
 	request := kmsg.NewPtrDescribeConfigsRequest()
 	resource := kmsg.NewDescribeConfigsRequestResource()
@@ -128,7 +129,7 @@ func describeBroker(
 	resource.ResourceName = strconv.FormatInt(of.ID, 10)
 	resource.ConfigNames = slices.Clone(names)
 	request.Resources = append(request.Resources, resource)
-	response, broker, err := sendRequest[*kmsg.DescribeConfigsResponse](ctx, to, request)
+	response, broker, err := conn.Request[*kmsg.DescribeConfigsResponse](ctx, to, request)
 	if err != nil {
 		return nil, err
 	}

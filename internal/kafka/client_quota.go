@@ -11,6 +11,8 @@ import (
 	"strings"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 )
 
 // DefaultEntity selects the default quota of an entity type. An entity with this literal name cannot be managed.
@@ -118,12 +120,12 @@ func (a *Accounts) Rates(ctx context.Context, keys []QuotaKey) (ClientQuotas, er
 	}
 	maps.DeleteFunc(found, func(key QuotaKey, _ float64) bool { return !slices.Contains(keys, key) })
 
-	list := func(from sender) (map[QuotaKey]float64, error) { return describeQuotas(ctx, from, QuotaEntity{}) }
+	list := func(from conn.Sender) (map[QuotaKey]float64, error) { return describeQuotas(ctx, from, QuotaEntity{}) }
 	return found, a.absentQuotas.complete(ctx, a.writer, found, keys, list)
 }
 
 // describeQuotas lists the rates of an entity, or of all entities for the zero value.
-func describeQuotas(ctx context.Context, from sender, entity QuotaEntity) (ClientQuotas, error) {
+func describeQuotas(ctx context.Context, from conn.Sender, entity QuotaEntity) (ClientQuotas, error) {
 	request := kmsg.NewPtrDescribeClientQuotasRequest()
 	request.Strict = entity != QuotaEntity{}
 	for _, component := range entity.components() {
@@ -134,7 +136,7 @@ func describeQuotas(ctx context.Context, from sender, entity QuotaEntity) (Clien
 		request.Components = append(request.Components, filter)
 	}
 
-	response, broker, err := sendRequest[*kmsg.DescribeClientQuotasResponse](ctx, from, request)
+	response, broker, err := conn.Request[*kmsg.DescribeClientQuotasResponse](ctx, from, request)
 	if err != nil {
 		return nil, err
 	}
@@ -193,12 +195,12 @@ func (a *Accounts) alterQuotas(ctx context.Context, request *kmsg.AlterClientQuo
 		return nil
 	}
 
-	response, broker, err := sendRequest[*kmsg.AlterClientQuotasResponse](ctx, a.conn, controllerRequest{request})
+	response, broker, err := conn.Request[*kmsg.AlterClientQuotasResponse](ctx, a.conn, controllerRequest{request})
 	if err != nil {
 		return err
 	}
 	if len(response.Entries) != len(request.Entries) {
-		return unexpectedResponse(request)
+		return conn.UnexpectedResponse(request)
 	}
 
 	for _, entry := range response.Entries {

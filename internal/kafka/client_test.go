@@ -17,6 +17,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
@@ -30,9 +31,9 @@ func TestMain(m *testing.M) {
 // connect returns a client for a fake cluster.
 func connect(t *testing.T, fake *kafkatest.Fake, timeout time.Duration) *kafka.Client {
 	t.Helper()
-	client, err := kafka.New(kafka.Config{
+	client, err := kafka.New(conn.Config{
 		Servers: strings.Split(fake.Bootstrap(), ","), ClientID: "test", Version: "1.0.0", RequestTimeout: timeout,
-	})
+	}, kafka.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,6 +12,8 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 )
 
 // ClusterReader reads topics and brokers. It holds the snapshot, and knows which topics this process has changed since,
@@ -63,22 +65,22 @@ func (c *ClusterReader) Lookup(ctx context.Context, name string) error {
 // Reread reads a topic's current state, including this process's writes. Never derive planned values from it, because
 // Terraform requires them to match between plan and apply. For a missing topic, the error matches [IsUnknownTopic].
 func (c *ClusterReader) Reread(ctx context.Context, name string) (topic Topic, err error) {
-	ctx, cancel := c.conn.withTimeout(ctx, c.conn.config.RequestTimeout)
+	ctx, cancel := c.conn.WithRequestTimeout(ctx)
 	defer cancel()
 
-	err = c.conn.retry(ctx, func() error {
+	err = c.conn.Retry(ctx, func() error {
 		topic, err = c.conn.lookup(ctx, name)
 		id, isOurs := c.created.Load(name)
 		isPredecessor := err == nil && id != "" && id != topic.ID
 		if lags := IsUnknownTopic(err) || isPredecessor; isOurs && lags {
-			return retriable(cmp.Or(err, error(kerr.UnknownTopicOrPartition)))
+			return conn.Retriable(cmp.Or(err, error(kerr.UnknownTopicOrPartition)))
 		}
 		if err != nil {
 			return err
 		}
 
 		if topic.Entries, err = c.conn.describeTopic(ctx, name); IsUnknownTopic(err) {
-			return retriable(err) // the topic is in the metadata, so this broker lags
+			return conn.Retriable(err) // the topic is in the metadata, so this broker lags
 		}
 		return err
 	})
@@ -128,7 +130,7 @@ func (c *ClusterReader) metadataByBroker(
 		return nil
 	}
 
-	responses, _ := askEach[*kmsg.MetadataResponse](ctx, c.conn, snapshot.Brokers, func() kmsg.Request {
+	responses, _ := conn.AskEach[*kmsg.MetadataResponse](ctx, c.conn.Connection, snapshot.Brokers, func() kmsg.Request {
 		request := kmsg.NewPtrMetadataRequest()
 		request.Topics, request.AllowAutoTopicCreation = topics, false
 		return request

@@ -39,7 +39,7 @@ func (c *ClusterReader) defaults(ctx context.Context, snapshot *Snapshot, isRead
 		return c.defaultsFromBroker(ctx, snapshot, Defaults{})
 	}
 
-	probing, cancel := c.conn.withTimeout(ctx, c.conn.config.attemptTimeout())
+	probing, cancel := c.conn.WithAttemptTimeout(ctx)
 	defer cancel()
 
 	var defaults Defaults
@@ -62,7 +62,7 @@ func (c *ClusterReader) defaults(ctx context.Context, snapshot *Snapshot, isRead
 // probeNames returns the topic names to try. A team can often create topics only under a prefix, so the names start
 // with the configured prefix or with a topic on which the principal has Create.
 func (c *ClusterReader) probeNames(snapshot *Snapshot) []string {
-	names := []string{c.conn.config.TopicPrefix + probeName}
+	names := []string{c.conn.options.TopicPrefix + probeName}
 	for _, name := range snapshot.TopicNames() {
 		if snapshot.Topics[name].AuthorizedOperations.Grants(OperationCreate) {
 			return append(names, name+"-"+probeName)

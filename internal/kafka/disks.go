@@ -13,6 +13,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 )
@@ -40,9 +41,10 @@ func (u *Usage) cachedDisks(ctx context.Context, cache *once[measurement.Disks])
 // readDisks only fails if no broker reports its disks. kadm's request to all brokers would first need metadata from one
 // that it draws, which may be dead.
 func (u *Usage) readDisks(ctx context.Context, snapshot *Snapshot) (measurement.Disks, error) {
-	responses, err := askEach[*kmsg.DescribeLogDirsResponse](ctx, u.conn, snapshot.Brokers, func() kmsg.Request {
-		return kmsg.NewPtrDescribeLogDirsRequest()
-	})
+	responses, err := conn.AskEach[*kmsg.DescribeLogDirsResponse](ctx, u.conn.Connection, snapshot.Brokers,
+		func() kmsg.Request {
+			return kmsg.NewPtrDescribeLogDirsRequest()
+		})
 	for broker, response := range responses {
 		if response.ErrorCode != 0 {
 			err = logDirsError(response.ErrorCode)

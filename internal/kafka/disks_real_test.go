@@ -16,6 +16,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kadm"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
@@ -86,7 +87,7 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 		}
 	}
 
-	client, err := New(Config{Servers: strings.Split(real.Bootstrap(), ",")})
+	client, err := New(conn.Config{Servers: strings.Split(real.Bootstrap(), ",")}, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -201,7 +202,7 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 		return o.Earliest >= 350 && replicasAgree(t, all, "steady")
 	})
 
-	client, err := New(Config{Servers: strings.Split(real.Bootstrap(), ",")})
+	client, err := New(conn.Config{Servers: strings.Split(real.Bootstrap(), ",")}, Options{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/twmb/franz-go/pkg/kerr"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 )
 
 // ErrDeletionPending means that a topic cannot be created until an earlier topic of the same name is fully deleted.
@@ -66,43 +68,6 @@ func newError(request, topic string, code int16, message *string, broker string)
 	}
 
 	return &Error{Request: request, Topic: topic, Code: err.Message, Message: text, Broker: broker, kafka: err}
-}
-
-// UnreachableError means that the cluster did not respond in time.
-type UnreachableError struct {
-	Request string
-	// Servers are the bootstrap servers that were tried.
-	Servers []string
-	// Broker is the last broker that was tried, if any was reached.
-	Broker string
-	// Cause is the last failure. It is a [*ConnectError] if connecting failed.
-	Cause error
-}
-
-func (e *UnreachableError) Error() string {
-	if e.Broker != "" {
-		return fmt.Sprintf("no response to %s from %s: %v", e.Request, e.Broker, e.Cause)
-	}
-	return fmt.Sprintf("no response to %s from %s: %v", e.Request, strings.Join(e.Servers, ", "), e.Cause)
-}
-
-func (e *UnreachableError) Unwrap() error {
-	return e.Cause
-}
-
-// UnsupportedError means that the cluster is too old to support a request.
-type UnsupportedError struct {
-	Request string
-}
-
-func (e *UnsupportedError) Error() string {
-	return fmt.Sprintf("the cluster does not support %s requests", e.Request)
-}
-
-// isUnsupported matches the client library's unexported errors for requests that the broker does not support (franz-go
-// v1.22, kgo/errors.go).
-func isUnsupported(err error) bool {
-	return strings.Contains(err.Error(), "broker is too old") || strings.Contains(err.Error(), "request key is unknown")
 }
 
 // NotStoredError means that the cluster acknowledged a write but stores a different value.
@@ -194,7 +159,7 @@ func IsInconclusive(err error) bool {
 
 // IsTooOld reports whether the cluster does not support a request or its version.
 func IsTooOld(err error) bool {
-	var unsupported *UnsupportedError
+	var unsupported *conn.UnsupportedError
 	return errors.As(err, &unsupported) || errors.Is(err, kerr.UnsupportedVersion)
 }
 
@@ -211,4 +176,14 @@ func isCancelled(err error) bool {
 // isRetriable reports whether the same request may succeed later.
 func isRetriable(err error) bool {
 	return kerr.IsRetriable(err)
+}
+
+// retriableUnlessPermanent marks an error as retriable, unless it is a permanent failure or a cancellation.
+func retriableUnlessPermanent(err error) error {
+	var response *Error
+	isRejected := errors.As(err, &response) && !isRetriable(err)
+	if err == nil || isCancelled(err) || isRejected || conn.IsFinal(err) {
+		return err
+	}
+	return conn.Retriable(err)
 }

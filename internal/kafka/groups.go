@@ -13,6 +13,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 )
 
@@ -26,7 +27,7 @@ type consumerGroups struct {
 // Failures only make the result incomplete.
 func (u *Usage) Consumers(ctx context.Context, topic string) measurement.Consumers {
 	groups, _ := u.groups.get(func() (consumerGroups, error) {
-		groups, _ := readFromBrokers(ctx, u.conn, func(ctx context.Context) (consumerGroups, error) {
+		groups, _ := conn.ReadDirect(ctx, u.conn.Connection, func(ctx context.Context) (consumerGroups, error) {
 			groups := u.readGroups(ctx)
 			if groups.incomplete {
 				return groups, errors.New("some groups are missing")
@@ -39,7 +40,7 @@ func (u *Usage) Consumers(ctx context.Context, topic string) measurement.Consume
 }
 
 func (u *Usage) readGroups(ctx context.Context) consumerGroups {
-	admin := kadm.NewClient(u.conn.kgo)
+	admin := kadm.NewClient(u.conn.Library())
 	listed, err := admin.ListGroups(ctx)
 	groups := consumerGroups{byTopic: map[string][]measurement.Group{}, incomplete: err != nil}
 	maps.DeleteFunc(listed, func(_ string, g kadm.ListedGroup) bool { return g.GroupType == "share" }) // no commits
@@ -68,7 +69,7 @@ func (u *Usage) readGroups(ctx context.Context) consumerGroups {
 // assignments returns the partitions of each group's members. Each group protocol has its own request (KIP-848,
 // KIP-1071).
 func (u *Usage) assignments(ctx context.Context, listed kadm.ListedGroups) (map[string]kadm.TopicsSet, error) {
-	admin := kadm.NewClient(u.conn.kgo)
+	admin := kadm.NewClient(u.conn.Library())
 
 	var classic, consumer []string
 	streams := map[int32][]string{} // by coordinator
@@ -114,7 +115,7 @@ func (u *Usage) describeStreamsGroups(
 ) (map[string]kadm.TopicsSet, error) {
 	request := kmsg.NewPtrStreamsGroupDescribeRequest()
 	request.Groups = names
-	response, err := request.RequestWith(ctx, u.conn.kgo.Broker(int(coordinator)))
+	response, err := request.RequestWith(ctx, u.conn.Library().Broker(int(coordinator)))
 	if err != nil {
 		return nil, err
 	}

@@ -14,15 +14,16 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
 // logged takes a snapshot with a client that logs at every level.
-func logged(t *testing.T, config kafka.Config) string {
+func logged(t *testing.T, config conn.Config) string {
 	t.Helper()
 	var text bytes.Buffer // the handler serializes writes, and Close stops the writers
 	config.Logger = slog.New(slog.NewTextHandler(&text, &slog.HandlerOptions{Level: slog.LevelDebug - 4}))
-	client, err := kafka.New(config)
+	client, err := kafka.New(config, kafka.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,23 +36,23 @@ func logged(t *testing.T, config kafka.Config) string {
 // No secret is logged at any level, even if an error echoes it.
 func TestLog_RedactsSecrets(t *testing.T) {
 	const secret = "s3cret-of-the-login"
-	hidden := kafka.NewSecret(secret)
-	for name, sasl := range map[string]kafka.SASL{
-		"plain":         {Mechanism: kafka.Plain, Username: "u", Password: hidden},
-		"scram-sha-256": {Mechanism: kafka.ScramSHA256, Username: "u", Password: hidden},
-		"scram-sha-512": {Mechanism: kafka.ScramSHA512, Username: "u", Password: hidden},
-		"oauth, token":  {Mechanism: kafka.OAuthBearer, OAuth: kafka.OAuth{Token: hidden}},
+	hidden := conn.NewSecret(secret)
+	for name, sasl := range map[string]conn.SASL{
+		"plain":         {Mechanism: conn.Plain, Username: "u", Password: hidden},
+		"scram-sha-256": {Mechanism: conn.ScramSHA256, Username: "u", Password: hidden},
+		"scram-sha-512": {Mechanism: conn.ScramSHA512, Username: "u", Password: hidden},
+		"oauth, token":  {Mechanism: conn.OAuthBearer, OAuth: conn.OAuth{Token: hidden}},
 		"oauth, client credentials": {
-			Mechanism: kafka.OAuthBearer, OAuth: kafka.OAuth{TokenURL: "http://x", ClientSecret: hidden},
+			Mechanism: conn.OAuthBearer, OAuth: conn.OAuth{TokenURL: "http://x", ClientSecret: hidden},
 		},
 		"aws, key": {
-			Mechanism: kafka.AWSIAM, AWS: kafka.AWS{Region: "r", AccessKey: "a", SecretKey: hidden},
+			Mechanism: conn.AWSIAM, AWS: conn.AWS{Region: "r", AccessKey: "a", SecretKey: hidden},
 		},
-		"aws, session": {Mechanism: kafka.AWSIAM, AWS: kafka.AWS{
-			Region: "r", AccessKey: "a", SecretKey: kafka.NewSecret("other"), SessionToken: hidden,
+		"aws, session": {Mechanism: conn.AWSIAM, AWS: conn.AWS{
+			Region: "r", AccessKey: "a", SecretKey: conn.NewSecret("other"), SessionToken: hidden,
 		}},
 	} {
-		text := logged(t, kafka.Config{
+		text := logged(t, conn.Config{
 			Servers: []string{"broker:9092"}, RequestTimeout: 300 * time.Millisecond, SASL: &sasl,
 			Dial: func(context.Context, string, string) (net.Conn, error) { return nil, errors.New("no to " + secret) },
 		})
@@ -69,7 +70,7 @@ func TestLog_ExplainsASlowRun(t *testing.T) {
 		Request: "DescribeConfigs", Topic: "late", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2,
 	})
 
-	text := logged(t, kafka.Config{Servers: strings.Split(fake.Bootstrap(), ","), RequestTimeout: 5 * time.Second})
+	text := logged(t, conn.Config{Servers: strings.Split(fake.Bootstrap(), ","), RequestTimeout: 5 * time.Second})
 	for _, want := range []string{
 		`level=DEBUG msg="Kafka responded" request=DescribeConfigs broker="broker `, " took=", " bytes=",
 		`level=DEBUG msg=Retrying pause=`, `ms reason="topic \"late\": broker `,

@@ -29,7 +29,8 @@ func (u *Usage) Logs(ctx context.Context) measurement.Logs {
 		}
 
 		logs := traffic.Survey(u.leaders(ctx, snapshot), subjects)
-		u.conn.kgo.PurgeTopicsFromClient(snapshot.TopicNames()...) // franz-go would keep 2 KiB of metadata for each
+		// franz-go would keep 2 KiB of metadata for each topic.
+		u.conn.Library().PurgeTopicsFromClient(snapshot.TopicNames()...)
 		return logs, ctx.Err()
 	})
 	return logs

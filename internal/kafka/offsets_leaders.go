@@ -15,6 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
@@ -49,7 +50,7 @@ type leaders struct {
 }
 
 func (u *Usage) leaders(ctx context.Context, snapshot *Snapshot) *leaders {
-	return &leaders{ctx, u, snapshot, time.Now().UnixMilli(), u.conn.config.RequestTimeout}
+	return &leaders{ctx, u, snapshot, time.Now().UnixMilli(), u.conn.RequestTimeout()}
 }
 
 // Ask sends ListOffsets requests.
@@ -116,18 +117,17 @@ func (l *leaders) byLeader(partitions []measurement.Partition) map[int64][]measu
 
 // searchWithRetries repeats the searches that failed. It returns an error if the time ran out.
 func (l *leaders) searchWithRetries(batch []measurement.Partition, timestamp int64) (offsetAnswers, error) {
-	conn := l.usage.conn
-	ctx, cancel := conn.withTimeout(l.ctx, conn.config.attemptTimeout())
+	ctx, cancel := l.usage.conn.WithAttemptTimeout(l.ctx)
 	defer cancel()
 
 	answers, attempts := offsetAnswers{}, 0
-	err := conn.retry(ctx, func() error {
+	err := l.usage.conn.Retry(ctx, func() error {
 		maps.Copy(answers, l.list(ctx, batch, timestamp))
 		batch = stillOpen(batch, answers)
 		if attempts++; len(batch) == 0 || attempts == tieredSearchAttempts {
 			return nil
 		}
-		return retriable(answers[batch[0]].Err)
+		return conn.Retriable(answers[batch[0]].Err)
 	})
 	return answers, err
 }
@@ -142,11 +142,11 @@ func stillOpen(partitions []measurement.Partition, answers offsetAnswers) []meas
 // list sends one request to each leader. kadm can only ask for whole topics. If the request is repeated, the leaders
 // that have answered are left alone.
 func (l *leaders) list(ctx context.Context, partitions []measurement.Partition, timestamp int64) offsetAnswers {
-	conn, answers := l.usage.conn, offsetAnswers{}
-	_, err := readFromBrokers(ctx, conn, func(ctx context.Context) (_ struct{}, err error) {
-		for _, shard := range conn.kgo.RequestSharded(ctx, listRequest(stillOpen(partitions, answers), timestamp)) {
+	c, answers := l.usage.conn, offsetAnswers{}
+	_, err := conn.ReadDirect(ctx, c.Connection, func(ctx context.Context) (_ struct{}, err error) {
+		for _, shard := range c.Library().RequestSharded(ctx, listRequest(stillOpen(partitions, answers), timestamp)) {
 			if response, ok := shard.Resp.(*kmsg.ListOffsetsResponse); ok && shard.Err == nil {
-				l.collect(answers, response, brokerName(shard.Meta))
+				l.collect(answers, response, conn.BrokerName(shard.Meta))
 			}
 			err = cmp.Or(err, shard.Err)
 		}

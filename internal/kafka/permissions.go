@@ -10,6 +10,8 @@ import (
 	"math"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 )
 
 // AuthorizedOperations is a principal's authorized operations (KIP-430), as a bit set of AclOperation codes. For a
@@ -120,8 +122,8 @@ func (c *connection) clusterOperations(
 ) (authorized AuthorizedOperations, reported bool, err error) {
 	request := kmsg.NewPtrDescribeClusterRequest()
 	request.IncludeClusterAuthorizedOperations = true
-	cluster, _, err := sendRequest[*kmsg.DescribeClusterResponse](ctx, c, request)
-	var unsupported *UnsupportedError
+	cluster, _, err := conn.Request[*kmsg.DescribeClusterResponse](ctx, c, request)
+	var unsupported *conn.UnsupportedError
 	if errors.As(err, &unsupported) {
 		return c.clusterOperationsFromMetadata(ctx)
 	}
@@ -139,7 +141,7 @@ func (c *connection) clusterOperations(
 func (c *connection) clusterOperationsFromMetadata(
 	ctx context.Context,
 ) (authorized AuthorizedOperations, reported bool, err error) {
-	request := onlyBrokers()
+	request := conn.OnlyBrokers()
 	request.IncludeClusterAuthorizedOperations = true
 	response, _, err := c.metadata(ctx, request)
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 )
 
@@ -137,10 +138,10 @@ func without(list, other []int64) []int64 {
 // brokersFor returns the live brokers. If the factor requires brokers that are in the snapshot but now missing, it
 // waits up to the request timeout for them to restart.
 func (r *Replicas) brokersFor(ctx context.Context, name string, factor int64) (brokers []placement.Broker, err error) {
-	ctx, cancel := r.conn.withTimeout(ctx, r.conn.config.RequestTimeout)
+	ctx, cancel := r.conn.WithRequestTimeout(ctx)
 	defer cancel()
 
-	err = r.conn.retry(ctx, func() error {
+	err = r.conn.Retry(ctx, func() error {
 		if brokers, err = r.conn.liveBrokers(ctx); err != nil {
 			return retriableUnlessPermanent(err)
 		}
@@ -148,7 +149,7 @@ func (r *Replicas) brokersFor(ctx context.Context, name string, factor int64) (b
 		if live := int64(len(brokers)); live < factor {
 			missing := &BrokersError{Topic: name, Wanted: factor, Brokers: live}
 			if r.writer.hadBrokers(factor) {
-				return retriable(missing)
+				return conn.Retriable(missing)
 			}
 			return missing
 		}
@@ -163,17 +164,17 @@ func (r *Replicas) brokersFor(ctx context.Context, name string, factor int64) (b
 func (r *Replicas) awaitReplicas(
 	ctx context.Context, name string, accept func(replicas int) bool,
 ) (topic Topic, err error) {
-	ctx, cancel := r.conn.withTimeout(ctx, r.conn.config.RequestTimeout)
+	ctx, cancel := r.conn.WithRequestTimeout(ctx)
 	defer cancel()
 
-	err = r.conn.retry(ctx, func() error {
+	err = r.conn.Retry(ctx, func() error {
 		if topic, err = r.cluster.lookupComplete(ctx, name); err != nil {
 			return retriableUnlessPermanent(err)
 		}
 
 		for _, partition := range topic.Assignments {
 			if !accept(len(partition.Replicas)) {
-				return retriable(fmt.Errorf("partition %d has replicas %v and is not being reassigned",
+				return conn.Retriable(fmt.Errorf("partition %d has replicas %v and is not being reassigned",
 					partition.Partition, partition.Replicas))
 			}
 		}
@@ -186,14 +187,14 @@ func (r *Replicas) awaitReplicas(
 // awaitReassignments waits until the topic's reassignments finish, and then elects the preferred leaders. last lists
 // the reassignments that are running at the start.
 func (r *Replicas) awaitReassignments(ctx context.Context, name string, factor int64, last []Reassignment) error {
-	err := r.conn.retry(ctx, func() error {
+	err := r.conn.Retry(ctx, func() error {
 		reassigning, err := r.listReassignments(ctx)
 		if err != nil {
 			return retriableUnlessPermanent(err)
 		}
 
 		if last = reassigning[name]; len(last) > 0 {
-			return retriable(errors.New("the reassignment is still in progress"))
+			return conn.Retriable(errors.New("the reassignment is still in progress"))
 		}
 		return nil
 	})
@@ -226,7 +227,7 @@ func (r *Replicas) sendReassignments(ctx context.Context, name string, reassignm
 	}
 
 	request.Topics = append(request.Topics, topic)
-	response, broker, err := sendRequest[*kmsg.AlterPartitionAssignmentsResponse](ctx, r.conn, request)
+	response, broker, err := conn.Request[*kmsg.AlterPartitionAssignmentsResponse](ctx, r.conn, request)
 	if err == nil {
 		err = newError(alterReassignments, name, response.ErrorCode, response.ErrorMessage, broker)
 	}
@@ -250,7 +251,7 @@ func (r *Replicas) sendReassignments(ctx context.Context, name string, reassignm
 func (r *Replicas) listReassignments(ctx context.Context) (map[string][]Reassignment, error) {
 	request := kmsg.NewPtrListPartitionReassignmentsRequest()
 	request.TimeoutMillis = r.conn.timeoutMillis()
-	response, broker, err := sendRequest[*kmsg.ListPartitionReassignmentsResponse](ctx, r.conn, request)
+	response, broker, err := conn.Request[*kmsg.ListPartitionReassignmentsResponse](ctx, r.conn, request)
 	if err == nil {
 		err = newError(listReassignments, "", response.ErrorCode, response.ErrorMessage, broker)
 	}
@@ -282,7 +283,7 @@ func (r *Replicas) Reassignments(ctx context.Context) (map[string][]Reassignment
 
 // electPreferred triggers a preferred leader election. Errors are ignored because Kafka does the same within minutes.
 func (r *Replicas) electPreferred(ctx context.Context, topic Topic) {
-	ctx, cancel := r.conn.withTimeout(ctx, r.conn.config.RequestTimeout)
+	ctx, cancel := r.conn.WithRequestTimeout(ctx)
 	defer cancel()
 
 	partitions := kadm.TopicsSet{}
@@ -290,7 +291,7 @@ func (r *Replicas) electPreferred(ctx context.Context, topic Topic) {
 		partitions.Add(topic.Name, int32(partition.Partition))
 	}
 
-	_, _ = kadm.NewClient(r.conn.kgo).ElectLeaders(ctx, kadm.ElectPreferredReplica, partitions)
+	_, _ = kadm.NewClient(r.conn.Library()).ElectLeaders(ctx, kadm.ElectPreferredReplica, partitions)
 }
 
 // ReassigningError means that a running reassignment conflicts with the requested change.

@@ -6,42 +6,19 @@ package kafka
 import (
 	"context"
 	"encoding/base64"
-	"fmt"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// sendRequest sends a request and returns the typed response and the name of the responding broker.
-func sendRequest[Response kmsg.Response](
-	ctx context.Context, to sender, request kmsg.Request,
-) (Response, string, error) {
-	var none Response
-	result, broker, err := to.send(ctx, request)
-	if err != nil {
-		return none, "", err
-	}
-
-	response, ok := result.(Response)
-	if !ok {
-		return none, "", unexpectedResponse(request)
-	}
-
-	return response, broker, nil
-}
-
-// unexpectedResponse returns the error for a response that does not match its request.
-func unexpectedResponse(request kmsg.Request) error {
-	return fmt.Errorf("unexpected response to %s", kmsg.NameForKey(request.Key()))
-}
-
 // timeoutMillis is the broker-side timeout of a write. It is shorter than one attempt, so that the broker's error
 // arrives before the client gives up.
 func (c *connection) timeoutMillis() int32 {
-	return int32(max(1, c.config.RequestTimeout.Milliseconds()/6))
+	return int32(max(1, c.RequestTimeout().Milliseconds()/6))
 }
 
 // sendCreate sends CreateTopics for one topic, and returns the topic as the response describes it (KIP-525).
@@ -58,12 +35,12 @@ func (c *connection) sendCreate(ctx context.Context, spec NewTopic, validateOnly
 	}
 
 	request.Topics = append(request.Topics, topic)
-	response, broker, err := sendRequest[*kmsg.CreateTopicsResponse](ctx, c, request)
+	response, broker, err := conn.Request[*kmsg.CreateTopicsResponse](ctx, c, request)
 	if err != nil {
 		return Topic{}, err
 	}
 	if len(response.Topics) != 1 {
-		return Topic{}, unexpectedResponse(request)
+		return Topic{}, conn.UnexpectedResponse(request)
 	}
 
 	part := response.Topics[0]
@@ -89,12 +66,12 @@ func (c *connection) sendPartitions(ctx context.Context, name string, total int6
 	topic := kmsg.NewCreatePartitionsRequestTopic()
 	topic.Topic, topic.Count = name, int32(total)
 	request.Topics = append(request.Topics, topic)
-	response, broker, err := sendRequest[*kmsg.CreatePartitionsResponse](ctx, c, request)
+	response, broker, err := conn.Request[*kmsg.CreatePartitionsResponse](ctx, c, request)
 	if err != nil {
 		return err
 	}
 	if len(response.Topics) != 1 {
-		return unexpectedResponse(request)
+		return conn.UnexpectedResponse(request)
 	}
 
 	return newError("CreatePartitions", name, response.Topics[0].ErrorCode, response.Topics[0].ErrorMessage, broker)
@@ -110,12 +87,12 @@ func (c *connection) sendChange(
 	resource.ResourceType, resource.ResourceName = kmsg.ConfigResourceTypeTopic, name
 	resource.Configs = alterations(change)
 	request.Resources = append(request.Resources, resource)
-	response, broker, err := sendRequest[*kmsg.IncrementalAlterConfigsResponse](ctx, c, request)
+	response, broker, err := conn.Request[*kmsg.IncrementalAlterConfigsResponse](ctx, c, request)
 	if err != nil {
 		return err
 	}
 	if len(response.Resources) != 1 {
-		return unexpectedResponse(request)
+		return conn.UnexpectedResponse(request)
 	}
 
 	part := response.Resources[0]
@@ -150,12 +127,12 @@ func (c *connection) sendDelete(ctx context.Context, name, id string) error {
 		topic.Topic = kmsg.StringPtr(name)
 	}
 	request.Topics = append(request.Topics, topic)
-	response, broker, err := sendRequest[*kmsg.DeleteTopicsResponse](ctx, c, request)
+	response, broker, err := conn.Request[*kmsg.DeleteTopicsResponse](ctx, c, request)
 	if err != nil {
 		return err
 	}
 	if len(response.Topics) != 1 {
-		return unexpectedResponse(request)
+		return conn.UnexpectedResponse(request)
 	}
 
 	return newError("DeleteTopics", name, response.Topics[0].ErrorCode, response.Topics[0].ErrorMessage, broker)
@@ -194,12 +171,12 @@ func (c *connection) metadata(
 	ctx context.Context, request *kmsg.MetadataRequest,
 ) (*kmsg.MetadataResponse, string, error) {
 	request.AllowAutoTopicCreation = false
-	return sendRequest[*kmsg.MetadataResponse](ctx, c, request)
+	return conn.Request[*kmsg.MetadataResponse](ctx, c, request)
 }
 
 // liveBrokers reads the current brokers.
 func (c *connection) liveBrokers(ctx context.Context) ([]placement.Broker, error) {
-	response, _, err := c.metadata(ctx, onlyBrokers())
+	response, _, err := c.metadata(ctx, conn.OnlyBrokers())
 	if err != nil {
 		return nil, err
 	}
@@ -224,7 +201,7 @@ func (c *connection) describe(ctx context.Context, names []string) (described, e
 	}
 
 	out := described{entries: map[string]map[string]Entry{}, failed: map[string]error{}}
-	response, broker, err := sendRequest[*kmsg.DescribeConfigsResponse](ctx, c, request)
+	response, broker, err := conn.Request[*kmsg.DescribeConfigsResponse](ctx, c, request)
 	if err != nil {
 		return out, err
 	}
@@ -237,7 +214,7 @@ func (c *connection) describe(ctx context.Context, names []string) (described, e
 			continue
 		}
 		out.entries[name] = pool.Share(entriesFromDescribe(resource.Configs))
-		c.config.markServiceManaged(out.entries[name])
+		c.options.markServiceManaged(out.entries[name])
 	}
 
 	for _, name := range names {

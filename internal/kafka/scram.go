@@ -15,6 +15,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 )
 
 // Credential identifies a SCRAM credential. Its JSON form is stored in Terraform states.
@@ -44,20 +46,20 @@ func (a *Accounts) Iterations(ctx context.Context, credential Credential) (int64
 		return 0, err
 	}
 
-	list := func(from sender) (map[Credential]int64, error) { return describeCredentials(ctx, from, "") }
+	list := func(from conn.Sender) (map[Credential]int64, error) { return describeCredentials(ctx, from, "") }
 	err = a.absentCredentials.complete(ctx, a.writer, found, []Credential{credential}, list)
 	return found[credential], err
 }
 
 // describeCredentials lists the credentials of a user, or of all users if the name is empty.
-func describeCredentials(ctx context.Context, from sender, user string) (map[Credential]int64, error) {
+func describeCredentials(ctx context.Context, from conn.Sender, user string) (map[Credential]int64, error) {
 	const name = "DescribeUserScramCredentials"
 	request := kmsg.NewPtrDescribeUserSCRAMCredentialsRequest()
 	if user != "" {
 		request.Users = []kmsg.DescribeUserSCRAMCredentialsRequestUser{{Name: user}}
 	}
 
-	response, broker, err := sendRequest[*kmsg.DescribeUserSCRAMCredentialsResponse](ctx, from, request)
+	response, broker, err := conn.Request[*kmsg.DescribeUserSCRAMCredentialsResponse](ctx, from, request)
 	if err != nil {
 		return nil, err
 	}
@@ -118,12 +120,12 @@ func (a *Accounts) DeleteCredential(ctx context.Context, credential Credential) 
 // alterCredential sends a single change: Kafka rejects a request that names a user twice (ScramControlManager, 4.4).
 func (a *Accounts) alterCredential(ctx context.Context, request *kmsg.AlterUserSCRAMCredentialsRequest) error {
 	return a.write(ctx, func(ctx context.Context) error {
-		response, broker, err := sendRequest[*kmsg.AlterUserSCRAMCredentialsResponse](ctx, a.conn, request)
+		response, broker, err := conn.Request[*kmsg.AlterUserSCRAMCredentialsResponse](ctx, a.conn, request)
 		if err != nil {
 			return err
 		}
 		if len(response.Results) != 1 {
-			return unexpectedResponse(request)
+			return conn.UnexpectedResponse(request)
 		}
 
 		result := response.Results[0]

@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
@@ -25,7 +26,8 @@ type dial = func(ctx context.Context, network, address string) (net.Conn, error)
 // over returns a client that uses the given dialer.
 func over(t *testing.T, timeout time.Duration, network dial, servers ...string) *kafka.Client {
 	t.Helper()
-	client, err := kafka.New(kafka.Config{Servers: servers, ClientID: "test", RequestTimeout: timeout, Dial: network})
+	config := conn.Config{Servers: servers, ClientID: "test", RequestTimeout: timeout, Dial: network}
+	client, err := kafka.New(config, kafka.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +85,7 @@ func TestClient_CachesBootstrapFailure(t *testing.T) {
 	}
 
 	for _, err := range []error{first, second} {
-		var failed *kafka.ConnectError
+		var failed *conn.ConnectError
 		if !errors.As(err, &failed) || failed.Title != "Connection to Kafka was refused" ||
 			!errors.Is(err, syscall.ECONNREFUSED) {
 			t.Errorf("%v", err)

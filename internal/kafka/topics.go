@@ -11,6 +11,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kerr"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -69,13 +70,13 @@ func (t *Topics) Delete(ctx context.Context, name, id string) error {
 
 	t.cluster.deleted.Store(name, true)
 	t.cluster.created.Delete(name)
-	return t.conn.retry(ctx, func() error {
+	return t.conn.Retry(ctx, func() error {
 		topic, err := t.conn.lookup(ctx, name)
 		switch {
 		case IsUnknownTopic(err), err == nil && id != "" && topic.ID != id:
 			return nil
 		case err == nil:
-			return retriable(errors.New("metadata still shows the topic"))
+			return conn.Retriable(errors.New("metadata still shows the topic"))
 		}
 		return retriableUnlessPermanent(err)
 	})
@@ -97,7 +98,7 @@ func (t *Topics) SetPartitions(ctx context.Context, name string, total int64) er
 	if errors.Is(err, kerr.InvalidPartitions) {
 		// Kafka also returns this error if the topic already has that many partitions, as it does when the request is
 		// retried after a lost response.
-		bounded, cancel := t.conn.withTimeout(ctx, t.conn.config.RequestTimeout)
+		bounded, cancel := t.conn.WithRequestTimeout(ctx)
 		defer cancel()
 		if topic, late := t.awaitPartitions(bounded, name, total); late == nil && topic.Partitions == total {
 			return nil
@@ -114,7 +115,7 @@ func (t *Topics) SetPartitions(ctx context.Context, name string, total int64) er
 // awaitPartitions waits until the metadata shows at least the given number of partitions.
 func (t *Topics) awaitPartitions(ctx context.Context, name string, partitions int64) (topic Topic, err error) {
 	t.cluster.grown.Store(name, partitions)
-	err = t.conn.retry(ctx, func() error {
+	err = t.conn.Retry(ctx, func() error {
 		topic, err = t.cluster.lookupComplete(ctx, name)
 		return retriableUnlessPermanent(err)
 	})
@@ -132,18 +133,18 @@ func (t *Topics) Change(ctx context.Context, name string, change topicconfig.Alt
 		return err
 	}
 
-	ctx, cancel := t.conn.withTimeout(ctx, t.conn.config.RequestTimeout)
+	ctx, cancel := t.conn.WithRequestTimeout(ctx)
 	defer cancel()
 
 	var lost *NotStoredError
-	err = t.conn.retry(ctx, func() error {
+	err = t.conn.Retry(ctx, func() error {
 		entries, err := t.conn.describeTopic(ctx, name)
 		if err != nil {
 			return retriableUnlessPermanent(err)
 		}
 
 		if lost = verifyStored(name, change, entries); lost != nil {
-			return retriable(lost)
+			return conn.Retriable(lost)
 		}
 		return nil
 	})

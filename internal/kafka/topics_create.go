@@ -12,6 +12,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -37,11 +38,11 @@ func (t *Topics) Create(ctx context.Context, spec NewTopic) (Topic, error) {
 	}
 
 	t.startWatch(ctx)
-	first := time.Now().UnixMilli()
+	first := time.Now()
 	created, uncertain, err := t.createWhenNameIsFree(ctx, spec)
 	if err != nil && uncertain {
-		if t.conn.lost.creation.Load() >= first { // the controller may have committed it just before a full outage
-			_ = t.conn.retry(ctx, func() error {
+		if t.conn.HasLostCreationSince(first) { // the controller may have committed it just before a full outage
+			_ = t.conn.Retry(ctx, func() error {
 				_, away := t.conn.liveBrokers(ctx)
 				return retriableUnlessPermanent(away)
 			})
@@ -83,10 +84,10 @@ func (t *Topics) createWhenNameIsFree(ctx context.Context, spec NewTopic) (creat
 		return err
 	}
 
-	err = t.conn.retry(ctx, func() error {
+	err = t.conn.Retry(ctx, func() error {
 		err := t.writer.write(ctx, spec.ReplicationFactor, send)
 		if IsTopicExists(err) && t.isMissingFromAnyBroker(context.WithoutCancel(ctx), spec.Name) {
-			return retriable(ErrDeletionPending)
+			return conn.Retriable(ErrDeletionPending)
 		}
 		return err
 	})
@@ -114,11 +115,11 @@ func (t *Topics) findCreated(ctx context.Context, spec NewTopic, rejection error
 		return Topic{}, false
 	}
 
-	ctx, cancel := t.conn.withTimeout(context.WithoutCancel(ctx), t.conn.config.RequestTimeout)
+	ctx, cancel := t.conn.WithRequestTimeout(context.WithoutCancel(ctx))
 	defer cancel()
 
 	var found Topic
-	err := t.conn.retry(ctx, func() (err error) {
+	err := t.conn.Retry(ctx, func() (err error) {
 		found, err = t.cluster.Reread(ctx, spec.Name)
 		if IsUnknownTopic(err) && !IsTopicExists(rejection) {
 			return err // after TOPIC_ALREADY_EXISTS, in contrast, this broker merely lags

@@ -11,8 +11,8 @@ import (
 )
 
 // markServiceManaged marks the settings that the service puts on topics as read-only.
-func (c Config) markServiceManaged(entries map[string]Entry) {
-	for _, key := range c.ServiceSettings {
+func (o Options) markServiceManaged(entries map[string]Entry) {
+	for _, key := range o.ServiceSettings {
 		if entry := entries[key]; entry.Override {
 			entry.ReadOnly = true
 			entries[key] = entry
@@ -42,5 +42,5 @@ func (s *Snapshot) OmitsSetting(key string) bool {
 // isCreatingOthers reports whether ApsaraMQ for Kafka has rejected a topic because it creates only one at a time. Only
 // the text tells (Alibaba Cloud, "Automatically create topics").
 func isCreatingOthers(err error) bool {
-	return errors.Is(err, kerr.InvalidTopicException) && mentions("other topics are being created")(err)
+	return errors.Is(err, kerr.InvalidTopicException) && strings.Contains(err.Error(), "other topics are being created")
 }

@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kerr"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 )
 
 // writer applies the retry and throttling rules that all writes and validate-only requests share.
@@ -24,8 +26,8 @@ type writer struct {
 	stopValidation context.CancelFunc
 }
 
-func newWriter(conn *connection, cluster *ClusterReader) *writer {
-	w := &writer{conn: conn, cluster: cluster}
+func newWriter(c *connection, cluster *ClusterReader) *writer {
+	w := &writer{conn: c, cluster: cluster}
 	w.validation, w.stopValidation = context.WithCancel(context.Background())
 	return w
 }
@@ -35,13 +37,13 @@ func newWriter(conn *connection, cluster *ClusterReader) *writer {
 // be lost. factor is the number of brokers that the write requires.
 func (w *writer) write(ctx context.Context, factor int64, send func(context.Context) error) error {
 	w.wrote.Store(true)
-	deadline := time.Now().Add(w.conn.config.RequestTimeout)
-	return w.conn.retry(ctx, func() error {
+	deadline := time.Now().Add(w.conn.RequestTimeout())
+	return w.conn.Retry(ctx, func() error {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		if !w.conn.throttles.wait(ctx) {
-			return retriable(kerr.ThrottlingQuotaExceeded)
+		if !w.conn.AwaitThrottling(ctx) {
+			return conn.Retriable(kerr.ThrottlingQuotaExceeded)
 		}
 
 		err := send(context.WithoutCancel(ctx))
@@ -50,12 +52,12 @@ func (w *writer) write(ctx context.Context, factor int64, send func(context.Cont
 		case !errors.As(err, &response):
 			return err
 		case IsThrottled(err), isCreatingOthers(err):
-			deadline = time.Now().Add(w.conn.config.RequestTimeout)
-			return retriable(err)
+			deadline = time.Now().Add(w.conn.RequestTimeout())
+			return conn.Retriable(err)
 		case time.Now().After(deadline):
 			return err
 		case isRetriable(err) && !IsUnknownTopic(err), w.brokersRestarting(factor, err): // the controller never lags
-			return retriable(err)
+			return conn.Retriable(err)
 		}
 		return err
 	})
@@ -75,12 +77,12 @@ func (w *writer) validate(ctx context.Context, factor int64, ask func(context.Co
 		return kerr.ThrottlingQuotaExceeded
 	}
 
-	ctx, cancel := w.conn.withTimeout(ctx, w.conn.config.RequestTimeout)
+	ctx, cancel := w.conn.WithRequestTimeout(ctx)
 	defer cancel()
 	defer context.AfterFunc(w.validation, cancel)()
 
-	deadline := time.Now().Add(w.conn.config.RequestTimeout / 6)
-	err := w.conn.retry(ctx, func() error {
+	deadline := time.Now().Add(w.conn.RequestTimeout() / 6)
+	err := w.conn.Retry(ctx, func() error {
 		rejected := ask(ctx)
 		if IsThrottled(rejected) {
 			w.stopValidation()
@@ -96,7 +98,7 @@ func (w *writer) validate(ctx context.Context, factor int64, ask func(context.Co
 		case time.Now().After(deadline):
 			return rejected
 		}
-		return retriable(rejected)
+		return conn.Retriable(rejected)
 	})
 
 	if isCancelled(err) && w.validation.Err() != nil {

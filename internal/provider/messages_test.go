@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
@@ -19,16 +20,16 @@ import (
 // Collects the diagnostics about connections, broker responses and topic name conflicts.
 func TestMessages_ClusterResponses(t *testing.T) {
 	t.Parallel()
-	settings := providerconfig.Settings{Platform: platform.Kafka, Kafka: kafka.Config{Servers: []string{"b1:9092"}}}
+	settings := providerconfig.Settings{Platform: platform.Kafka, Kafka: conn.Config{Servers: []string{"b1:9092"}}}
 	all := []problem.Problem{tfrun.ConnectionProblem(tfrun.ErrNoServers, settings)}
-	for _, found := range kafka.Problems() {
-		err := &kafka.ConnectError{Problem: found, Server: "b1:9092", Detail: "the error of the network"}
+	for _, found := range conn.Problems() {
+		err := &conn.ConnectError{Problem: found, Server: "b1:9092", Detail: "the error of the network"}
 		all = append(all, tfrun.ConnectionProblem(err, settings))
 	}
 
 	all = append(
 		all,
-		tfrun.ConnectionProblem(&kafka.UnsupportedError{Request: "IncrementalAlterConfigs"}, settings),
+		tfrun.ConnectionProblem(&conn.UnsupportedError{Request: "IncrementalAlterConfigs"}, settings),
 		tfrun.ConnectionProblem(&kafka.Error{Request: "Metadata", Broker: "broker 1", Code: "UNKNOWN", Message: "No."},
 			settings),
 	)

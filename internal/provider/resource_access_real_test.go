@@ -19,6 +19,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
@@ -212,8 +213,9 @@ func TestRealAccess_ClusterAllOverridesATopicDeny(t *testing.T) {
 // The controller rejects a request with more than 10,000 ACLs.
 func TestRealAccess_CreatesManyACLs(t *testing.T) {
 	c := freshSecure(t)
-	config := kafka.Config{Servers: strings.Split(c.Bootstrap(), ",")}
-	client, observer := must(kafka.New(config)), must(kafka.New(config)) // a client lists the ACLs only once
+	config := conn.Config{Servers: strings.Split(c.Bootstrap(), ",")}
+	connect := func() *kafka.Client { return must(kafka.New(config, kafka.Options{})) }
+	client, observer := connect(), connect() // a client lists the ACLs only once
 	defer client.Close()
 	defer observer.Close()
 

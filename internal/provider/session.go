@@ -68,9 +68,10 @@ func newSession(settings providerconfig.Settings, version string, terraform tfru
 	var client *kafka.Client
 	if !settings.Unknown && len(settings.Kafka.Servers) > 0 {
 		settings.Kafka.Version = version
+		options := kafka.Options{TopicPrefix: settings.TopicPrefix, ServiceSettings: settings.Platform.OwnSettings}
 
 		var err error
-		if client, err = kafka.New(settings.Kafka); err != nil {
+		if client, err = kafka.New(settings.Kafka, options); err != nil {
 			return nil, fmt.Errorf("provider configuration: %w", err)
 		}
 	}

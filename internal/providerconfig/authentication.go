@@ -8,18 +8,18 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
 // tls reads the tls block. It returns nil if TLS is disabled.
-func (r *settingsReader) tls() *kafka.TLS {
+func (r *settingsReader) tls() *conn.TLS {
 	enabled := r.boolean("tls.enabled", true)
-	settings := &kafka.TLS{
+	settings := &conn.TLS{
 		CA:          r.text("tls.ca_pem"),
 		Certificate: r.text("tls.certificate_pem"),
-		Key:         kafka.NewSecret(r.text("tls.private_key_pem")),
-		Passphrase:  kafka.NewSecret(r.untrimmed("tls.private_key_passphrase")),
+		Key:         conn.NewSecret(r.text("tls.private_key_pem")),
+		Passphrase:  conn.NewSecret(r.untrimmed("tls.private_key_passphrase")),
 		ServerName:  r.text("tls.server_name"),
 		SkipVerify:  r.boolean("tls.insecure_skip_verify", false),
 	}
@@ -47,30 +47,30 @@ func (r *settingsReader) needs(argument string, others ...string) {
 }
 
 // sasl reads the sasl block. It returns nil if SASL is not configured.
-func (r *settingsReader) sasl() *kafka.SASL {
-	auth := &kafka.SASL{Username: r.text("sasl.username"), Password: kafka.NewSecret(r.untrimmed("sasl.password"))}
+func (r *settingsReader) sasl() *conn.SASL {
+	auth := &conn.SASL{Username: r.text("sasl.username"), Password: conn.NewSecret(r.untrimmed("sasl.password"))}
 	word := r.text("sasl.mechanism")
 	asked := r.hasBlock("sasl") || auth.Username != "" || auth.Password.IsSet()
-	mechanism, known := kafka.ParseMechanism(word)
+	mechanism, known := conn.ParseMechanism(word)
 	switch {
 	case word == "" && !asked:
 		return nil
 	case word == "" && auth.Username != "":
-		mechanism, r.source["sasl.mechanism"] = kafka.Plain, FromDefault
+		mechanism, r.source["sasl.mechanism"] = conn.Plain, FromDefault
 	case word == "":
 		r.missing("sasl.mechanism", "sasl")
 		return nil
 	case !known:
-		r.invalid("sasl.mechanism", word, "one of "+strings.Join(tfvalue.Names(kafka.Mechanisms()), ", "))
+		r.invalid("sasl.mechanism", word, "one of "+strings.Join(tfvalue.Names(conn.Mechanisms()), ", "))
 		return nil
 	}
 
 	auth.Mechanism = mechanism
 	switch {
-	case mechanism == kafka.OAuthBearer:
-		return &kafka.SASL{Mechanism: mechanism, OAuth: r.oauth()}
-	case mechanism == kafka.AWSIAM:
-		return &kafka.SASL{Mechanism: mechanism, AWS: r.aws()}
+	case mechanism == conn.OAuthBearer:
+		return &conn.SASL{Mechanism: mechanism, OAuth: r.oauth()}
+	case mechanism == conn.AWSIAM:
+		return &conn.SASL{Mechanism: mechanism, AWS: r.aws()}
 	case !asked && r.source["sasl.mechanism"] == envIncumbentMechanism:
 		return nil // pipelines often set it for all clusters, including those without authentication
 	}
@@ -80,8 +80,8 @@ func (r *settingsReader) sasl() *kafka.SASL {
 }
 
 // oauth reads the token source.
-func (r *settingsReader) oauth() kafka.OAuth {
-	settings := kafka.OAuth{Extensions: r.extensions()}
+func (r *settingsReader) oauth() conn.OAuth {
+	settings := conn.OAuth{Extensions: r.extensions()}
 	const (
 		token       = "sasl.oauth.token"
 		file        = "sasl.oauth.token_file"
@@ -90,12 +90,12 @@ func (r *settingsReader) oauth() kafka.OAuth {
 	)
 	switch r.oneOf(token, file, environment, url) {
 	case token:
-		settings.Token = kafka.NewSecret(r.text(token))
+		settings.Token = conn.NewSecret(r.text(token))
 	case file:
 		settings.TokenFile = r.text(file)
 	case environment:
 		variable := r.text(environment)
-		settings.Token = kafka.NewSecret(strings.TrimSpace(r.getenv(variable)))
+		settings.Token = conn.NewSecret(strings.TrimSpace(r.getenv(variable)))
 		if !settings.Token.IsSet() {
 			r.invalid(environment, variable, "the name of an environment variable with a token; this one is empty or "+
 				"not set")
@@ -103,7 +103,7 @@ func (r *settingsReader) oauth() kafka.OAuth {
 	case url:
 		settings.TokenURL = r.text(url)
 		settings.ClientID = r.text("sasl.oauth.client_id")
-		settings.ClientSecret = kafka.NewSecret(r.untrimmed("sasl.oauth.client_secret"))
+		settings.ClientSecret = conn.NewSecret(r.untrimmed("sasl.oauth.client_secret"))
 		settings.Scopes = r.list("sasl.oauth.scopes")
 		r.needs(url, "sasl.oauth.client_id", "sasl.oauth.client_secret")
 	default:
@@ -151,14 +151,14 @@ func (r *settingsReader) extensions() map[string]string {
 }
 
 // aws reads the IAM identity. The AWS SDK's default chain supplies whatever is left empty.
-func (r *settingsReader) aws() kafka.AWS {
-	settings := kafka.AWS{
+func (r *settingsReader) aws() conn.AWS {
+	settings := conn.AWS{
 		Region:               r.text("sasl.aws.region"),
 		Profile:              r.text("sasl.aws.profile"),
 		SharedConfigFiles:    r.list("sasl.aws.shared_config_files"),
 		AccessKey:            r.text("sasl.aws.access_key"),
-		SecretKey:            kafka.NewSecret(r.text("sasl.aws.secret_key")),
-		SessionToken:         kafka.NewSecret(r.text("sasl.aws.token")),
+		SecretKey:            conn.NewSecret(r.text("sasl.aws.secret_key")),
+		SessionToken:         conn.NewSecret(r.text("sasl.aws.token")),
 		RoleARN:              r.text("sasl.aws.role_arn"),
 		RoleSessionName:      r.text("sasl.aws.role_session_name"),
 		ExternalID:           r.text("sasl.aws.external_id"),

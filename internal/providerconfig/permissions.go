@@ -7,6 +7,7 @@ import (
 	"errors"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 )
 
@@ -16,7 +17,7 @@ func (s Settings) Principal() problem.Principal {
 	switch {
 	case s.Platform.Authorization != problem.ACLs:
 		auth.System = s.Platform.Authorization
-	case sasl != nil && sasl.Mechanism == kafka.AWSIAM:
+	case sasl != nil && sasl.Mechanism == conn.AWSIAM:
 		auth.System = problem.IAM
 		if s.Platform.OnlyDescribesCluster {
 			auth.RestrictedBy = s.Platform.Title

@@ -24,7 +24,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 	"github.com/hashicorp/terraform-plugin-log/tflog"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
@@ -50,7 +50,7 @@ const (
 
 // Settings is the provider block, completed from the environment and with defaults.
 type Settings struct {
-	Kafka    kafka.Config
+	Kafka    conn.Config
 	Platform platform.Platform
 	Quota    storagelimit.Settings
 	// TopicPrefix restricts the storage limit to topics with this prefix. If empty, all topics count.
@@ -114,15 +114,13 @@ func Read(
 	servers := r.servers()
 	settings.Platform = settings.Platform.At(servers)
 
-	settings.Kafka = kafka.Config{
-		Servers:         servers,
-		ClientID:        cmp.Or(r.name("client_id", topicconfig.MaxStringBytes), "terraform-provider-kafkastorage"),
-		RequestTimeout:  r.timeout(),
-		TLS:             r.tls(),
-		SASL:            r.sasl(),
-		Proxy:           r.proxy(),
-		TopicPrefix:     settings.TopicPrefix,
-		ServiceSettings: settings.Platform.OwnSettings,
+	settings.Kafka = conn.Config{
+		Servers:        servers,
+		ClientID:       cmp.Or(r.name("client_id", topicconfig.MaxStringBytes), "terraform-provider-kafkastorage"),
+		RequestTimeout: r.timeout(),
+		TLS:            r.tls(),
+		SASL:           r.sasl(),
+		Proxy:          r.proxy(),
 	}
 
 	settings.IgnoresAllProxy = settings.Kafka.Proxy == nil && cmp.Or(getenv("ALL_PROXY"), getenv("all_proxy")) != ""
@@ -280,7 +278,7 @@ func (r *settingsReader) platform() platform.Platform {
 // timeout reads request_timeout. The client library does not support less than 100 ms, and with more than 30 minutes a
 // wrong address would block a run for too long.
 func (r *settingsReader) timeout() time.Duration {
-	text := cmp.Or(r.text("request_timeout"), kafka.DefaultRequestTimeout.String())
+	text := cmp.Or(r.text("request_timeout"), conn.DefaultRequestTimeout.String())
 	parsed, err := time.ParseDuration(text)
 	if err != nil || parsed < 100*time.Millisecond || parsed > 30*time.Minute {
 		r.invalid("request_timeout", text, "a duration from 100ms to 30m, such as 45s")
@@ -289,14 +287,14 @@ func (r *settingsReader) timeout() time.Duration {
 }
 
 // proxy reads proxy_url. It returns nil if the argument is not set.
-func (r *settingsReader) proxy() *kafka.Proxy {
+func (r *settingsReader) proxy() *conn.Proxy {
 	const argument = "proxy_url"
 	text := r.text(argument)
 	if text == "" {
 		return nil
 	}
 
-	proxy, err := kafka.ParseProxy(text)
+	proxy, err := conn.ParseProxy(text)
 	if err != nil {
 		// With an attribute path, Terraform would print the source line, including the password.
 		r.diags.AddError("Provider setting is invalid", fmt.Sprintf(

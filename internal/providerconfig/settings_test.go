@@ -15,7 +15,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/tfsdk"
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
@@ -47,12 +47,12 @@ func readSettings(t *testing.T, block, environment string) (Settings, string) {
 
 func TestConnectionSettings(t *testing.T) {
 	t.Parallel()
-	secret := kafka.NewSecret
-	auth := func(auth kafka.SASL) func(*Settings) {
+	secret := conn.NewSecret
+	auth := func(auth conn.SASL) func(*Settings) {
 		return func(s *Settings) { s.Kafka.SASL = &auth }
 	}
 
-	tls := func(tls *kafka.TLS) func(*Settings) {
+	tls := func(tls *conn.TLS) func(*Settings) {
 		return func(s *Settings) { s.Kafka.TLS = tls }
 	}
 
@@ -60,12 +60,12 @@ func TestConnectionSettings(t *testing.T) {
 		return func(s *Settings) { s.Kafka.Servers = servers }
 	}
 
-	oauth := func(oauth kafka.OAuth) func(*Settings) {
-		return auth(kafka.SASL{Mechanism: kafka.OAuthBearer, OAuth: oauth})
+	oauth := func(oauth conn.OAuth) func(*Settings) {
+		return auth(conn.SASL{Mechanism: conn.OAuthBearer, OAuth: oauth})
 	}
 
-	aws := func(aws kafka.AWS) func(*Settings) {
-		return auth(kafka.SASL{Mechanism: kafka.AWSIAM, AWS: aws})
+	aws := func(aws conn.AWS) func(*Settings) {
+		return auth(conn.SASL{Mechanism: conn.AWSIAM, AWS: aws})
 	}
 
 	for _, test := range []struct {
@@ -77,12 +77,12 @@ func TestConnectionSettings(t *testing.T) {
 			block:       `"proxy_url": "socks5h://u:p%40%2F@[::1]:9/"`,
 			environment: "KAFKASTORAGE_PROXY_URL=socks5://other ALL_PROXY=socks5://other",
 			want: func(s *Settings) {
-				s.Kafka.Proxy = &kafka.Proxy{Address: "[::1]:9", Username: "u", Password: secret("p@/")}
+				s.Kafka.Proxy = &conn.Proxy{Address: "[::1]:9", Username: "u", Password: secret("p@/")}
 			},
 		},
 		{
 			environment: "KAFKASTORAGE_PROXY_URL=SOCKS5://bastion",
-			want:        func(s *Settings) { s.Kafka.Proxy = &kafka.Proxy{Address: "bastion:1080"} },
+			want:        func(s *Settings) { s.Kafka.Proxy = &conn.Proxy{Address: "bastion:1080"} },
 		},
 		{environment: "all_proxy=socks5://bastion", want: func(s *Settings) { s.IgnoresAllProxy = true }},
 		{
@@ -148,7 +148,7 @@ func TestConnectionSettings(t *testing.T) {
 			block: `"tls": {"ca_pem": "ca", "certificate_pem": "c", "server_name": "", "insecure_skip_verify": false}`,
 			environment: "KAFKA_CA_CERT=x KAFKA_CLIENT_KEY=k KAFKA_CLIENT_KEY_PASSPHRASE=p " +
 				"KAFKASTORAGE_TLS_SERVER_NAME=n KAFKA_SKIP_VERIFY=true",
-			want: tls(&kafka.TLS{
+			want: tls(&conn.TLS{
 				CA: "ca", Certificate: "c", Key: secret("k"), Passphrase: secret("p"), ServerName: "n",
 			}),
 		},
@@ -157,33 +157,33 @@ func TestConnectionSettings(t *testing.T) {
 		{
 			block:       `"sasl": {"mechanism": "SCRAM-SHA-512", "username": "u", "password": " p "}`,
 			environment: "KAFKA_SASL_PASSWORD=x",
-			want:        auth(kafka.SASL{Mechanism: kafka.ScramSHA512, Username: "u", Password: secret(" p ")}),
+			want:        auth(conn.SASL{Mechanism: conn.ScramSHA512, Username: "u", Password: secret(" p ")}),
 		},
 		{
 			environment: "KAFKA_SASL_USERNAME=u KAFKA_SASL_PASSWORD=p",
-			want:        auth(kafka.SASL{Mechanism: kafka.Plain, Username: "u", Password: secret("p")}),
+			want:        auth(conn.SASL{Mechanism: conn.Plain, Username: "u", Password: secret("p")}),
 		},
 		{environment: "KAFKA_SASL_MECHANISM=plain"}, // pipelines also set it for clusters without SASL
 
 		{
 			block:       `"sasl": {"mechanism": "oauthbearer", "oauth": {"token": "t", "extensions": {"a": "1,2"}}}`,
 			environment: "KAFKA_SASL_TOKEN_URL=https://x",
-			want:        oauth(kafka.OAuth{Token: secret("t"), Extensions: map[string]string{"a": "1,2"}}),
+			want:        oauth(conn.OAuth{Token: secret("t"), Extensions: map[string]string{"a": "1,2"}}),
 		},
 		{
 			block:       `"sasl": {"mechanism": "oauthbearer", "oauth": {"token_environment": "HOLDER"}}`,
 			environment: "HOLDER=t",
-			want:        oauth(kafka.OAuth{Token: secret("t")}),
+			want:        oauth(conn.OAuth{Token: secret("t")}),
 		},
 		{
 			block:       `"sasl": {"mechanism": "oauthbearer"}`,
 			environment: "KAFKASTORAGE_SASL_OAUTH_TOKEN_FILE=f KAFKASTORAGE_SASL_OAUTH_EXTENSIONS=a=1,b=2",
-			want:        oauth(kafka.OAuth{TokenFile: "f", Extensions: map[string]string{"a": "1", "b": "2"}}),
+			want:        oauth(conn.OAuth{TokenFile: "f", Extensions: map[string]string{"a": "1", "b": "2"}}),
 		},
 		{
 			environment: "KAFKA_SASL_MECHANISM=oauthbearer KAFKA_SASL_TOKEN_URL=https://x KAFKA_SASL_USERNAME=c " +
 				"KAFKA_SASL_PASSWORD=s KAFKA_SASL_OAUTH_SCOPES=a,b",
-			want: oauth(kafka.OAuth{
+			want: oauth(conn.OAuth{
 				TokenURL: "https://x", ClientID: "c", ClientSecret: secret("s"), Scopes: []string{"a", "b"},
 			}),
 		},
@@ -192,30 +192,30 @@ func TestConnectionSettings(t *testing.T) {
 			block: `"sasl": {"mechanism": "aws-iam",
 				"aws": {"access_key": "a", "secret_key": "s", "token": "t", "external_id": "e"}}`,
 			environment: "KAFKA_SASL_IAM_AWS_REGION=r AWS_ROLE_ARN=arn AWS_ROLE_SESSION_NAME=n",
-			want: aws(kafka.AWS{
+			want: aws(conn.AWS{
 				Region: "r", AccessKey: "a", SecretKey: secret("s"), SessionToken: secret("t"),
 				RoleARN: "arn", RoleSessionName: "n", ExternalID: "e",
 			}),
 		},
 		{
 			block: `"sasl": {"mechanism": "aws-iam", "aws": {"shared_config_files": ["a", "b"]}}`,
-			want:  aws(kafka.AWS{SharedConfigFiles: []string{"a", "b"}}),
+			want:  aws(conn.AWS{SharedConfigFiles: []string{"a", "b"}}),
 		},
 		{
 			environment: "KAFKA_SASL_MECHANISM=aws-iam AWS_ROLE_ARN=arn AWS_WEB_IDENTITY_TOKEN_FILE=f",
-			want:        aws(kafka.AWS{}), // the SDK reads both
+			want:        aws(conn.AWS{}), // the SDK reads both
 		},
 		{
 			block: `"sasl": {"mechanism": "aws-iam",
 				"aws": {"profile": "p", "role_arn": "arn", "web_identity_token_file": "f"}}`,
-			want: aws(kafka.AWS{Profile: "p", RoleARN: "arn", WebIdentityTokenFile: "f"}),
+			want: aws(conn.AWS{Profile: "p", RoleARN: "arn", WebIdentityTokenFile: "f"}),
 		},
 	} {
 		want := Settings{
-			Kafka: kafka.Config{
+			Kafka: conn.Config{
 				ClientID:       "terraform-provider-kafkastorage",
-				RequestTimeout: kafka.DefaultRequestTimeout,
-				TLS:            &kafka.TLS{},
+				RequestTimeout: conn.DefaultRequestTimeout,
+				TLS:            &conn.TLS{},
 			},
 			Platform: platform.Kafka,
 			Quota: storagelimit.Settings{
@@ -234,7 +234,7 @@ func TestConnectionSettings(t *testing.T) {
 
 		got, err := readSettings(t, test.block, test.environment)
 		diff := cmp.Diff(want, got, cmp.AllowUnexported(Settings{}),
-			cmp.Transformer("reveal", kafka.Secret.Reveal), cmpopts.EquateEmpty())
+			cmp.Transformer("reveal", conn.Secret.Reveal), cmpopts.EquateEmpty())
 		if err != "" || diff != "" {
 			t.Errorf("{%s} %s: %s\n%s", test.block, test.environment, err, diff)
 		}

@@ -11,13 +11,14 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 )
 
 // ConnectionProblem explains why the cluster cannot be reached or read. Connection failures are classified in
-// internal/kafka/dial.go. Provider arguments are named in the text, because Terraform would resolve an attribute
+// kafka/conn/dial.go. Provider arguments are named in the text, because Terraform would resolve an attribute
 // path against the current resource.
 func ConnectionProblem(err error, settings providerconfig.Settings) problem.Problem {
 	return describeConnectionFailure(err, settings).Shared()
@@ -26,8 +27,8 @@ func ConnectionProblem(err error, settings providerconfig.Settings) problem.Prob
 func describeConnectionFailure(err error, settings providerconfig.Settings) problem.Problem {
 	var (
 		response    *kafka.Error
-		unsupported *kafka.UnsupportedError
-		failed      *kafka.ConnectError
+		unsupported *conn.UnsupportedError
+		failed      *conn.ConnectError
 	)
 	switch {
 	case errors.Is(err, ErrNoServers):
@@ -64,7 +65,7 @@ func describeConnectionFailure(err error, settings providerconfig.Settings) prob
 }
 
 // describeConnection describes the TLS, SASL and proxy settings of a connection.
-func describeConnection(config kafka.Config) string {
+func describeConnection(config conn.Config) string {
 	text := "with TLS"
 	if config.TLS == nil {
 		text = "without TLS"

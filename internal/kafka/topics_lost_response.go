@@ -6,11 +6,11 @@ package kafka
 import (
 	"context"
 	"sync"
-	"sync/atomic"
 	"time"
 
-	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 )
 
 // TOPIC_ALREADY_EXISTS can refer to the topic that the same request has created: the client library sends a request
@@ -19,27 +19,6 @@ import (
 
 // reforwardDelay is shorter than a broker needs to find a new controller.
 const reforwardDelay = 250 * time.Millisecond
-
-// lostResponses records when a request last got no response, although it may have been executed.
-type lostResponses struct {
-	last, creation atomic.Int64 // Unix milliseconds, for any request and for CreateTopics
-}
-
-// OnBrokerE2E is called by the client library after each request. Bootstrap servers are ignored, because the first
-// response cancels the requests to the others.
-func (l *lostResponses) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, e2e kgo.BrokerE2E) {
-	if e2e.BytesWritten > 0 && e2e.Err() != nil && !isSeed(meta) {
-		l.note(key)
-	}
-}
-
-func (l *lostResponses) note(key int16) {
-	now := time.Now().UnixMilli()
-	l.last.Store(now)
-	if key == kmsg.CreateTopics.Int16() {
-		l.creation.Store(now)
-	}
-}
 
 // controllerWatch notices elections of the KRaft controller.
 type controllerWatch struct {
@@ -67,7 +46,7 @@ func (t *Topics) startWatch(ctx context.Context) {
 
 // mayHaveRepeated reports whether a creation that was sent at the given time may have been executed twice.
 func (t *Topics) mayHaveRepeated(ctx context.Context, sent time.Time) bool {
-	if t.conn.lost.creation.Load() >= sent.UnixMilli() {
+	if t.conn.HasLostCreationSince(sent) {
 		return true
 	}
 	if time.Since(sent) < reforwardDelay {
@@ -78,7 +57,7 @@ func (t *Topics) mayHaveRepeated(ctx context.Context, sent time.Time) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if !w.isVisible { // a failing controller that is also a broker breaks connections
-		return time.Since(time.UnixMilli(t.conn.lost.last.Load())) < t.conn.config.RequestTimeout
+		return time.Since(t.conn.LastLostResponse()) < t.conn.RequestTimeout()
 	}
 
 	if epoch, hasLeader := t.conn.controllerEpoch(ctx); !hasLeader || epoch != w.epoch {
@@ -95,7 +74,7 @@ func (c *connection) controllerEpoch(ctx context.Context) (int32, bool) {
 	request := kmsg.NewPtrDescribeQuorumRequest()
 	request.Topics = append(request.Topics, topic)
 
-	response, _, err := sendRequest[*kmsg.DescribeQuorumResponse](ctx, c, request)
+	response, _, err := conn.Request[*kmsg.DescribeQuorumResponse](ctx, c, request)
 	if err != nil || response.ErrorCode != 0 || len(response.Topics) != 1 || len(response.Topics[0].Partitions) != 1 {
 		return 0, false
 	}

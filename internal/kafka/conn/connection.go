@@ -1,10 +1,11 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package kafka
+package conn
 
 import (
 	"fmt"
+	"log/slog"
 	"strings"
 	"time"
 
@@ -17,8 +18,8 @@ const softwareName = "terraform-provider-kafkastorage"
 // libraryRetries is how often the client library tries another broker or controller within one attempt.
 const libraryRetries = 10
 
-// connection sends requests to the cluster, with deadlines and failover. It caches no responses.
-type connection struct {
+// Connection sends requests to the cluster, with deadlines and failover. It caches no responses.
+type Connection struct {
 	config Config
 	dialer *dialer
 	kgo    *kgo.Client
@@ -31,13 +32,21 @@ type connection struct {
 	silent     silentBrokers
 }
 
-func newConnection(config Config) (*connection, error) {
+// New returns a connection, or an error if the configuration is invalid. It connects at the first request.
+func New(config Config) (*Connection, error) {
+	if config.RequestTimeout <= 0 {
+		config.RequestTimeout = DefaultRequestTimeout
+	}
+	if config.Logger == nil {
+		config.Logger = slog.New(slog.DiscardHandler)
+	}
+
 	dialer, err := newDialer(config)
 	if err != nil {
 		return nil, err
 	}
 
-	c := &connection{
+	c := &Connection{
 		config:    config,
 		dialer:    dialer,
 		log:       &eventLog{config.Logger, config.secrets()},
@@ -80,6 +89,12 @@ func newConnection(config Config) (*connection, error) {
 
 	return c, nil
 }
+
+// Close disconnects from all brokers.
+func (c *Connection) Close() { c.kgo.Close() }
+
+// Library returns the client of franz-go, for its own helpers and for the reads in [ReadDirect].
+func (c *Connection) Library() *kgo.Client { return c.kgo }
 
 // softwareVersion sanitizes a version for brokers, which accept letters, digits, dots and dashes, with a letter or
 // digit at both ends (KIP-511).

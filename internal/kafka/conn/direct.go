@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package kafka
+package conn
 
 import (
 	"cmp"
@@ -22,18 +22,18 @@ import (
 // the client library draws any broker for the metadata, and gives up if it draws the same one twice.
 const maxRedraws = 3
 
-// readFromBrokers is for reads that only certain brokers can answer, so that the client library cannot fail over. It
+// ReadDirect is for reads that only certain brokers can answer, so that the client library cannot fail over. It
 // repeats an incomplete read if a login was turned away meanwhile, which the library takes for final, or if a broker
 // that is now known to be silent may have used up its time.
-func readFromBrokers[T any](
-	ctx context.Context, c *connection, read func(context.Context) (T, error),
+func ReadDirect[T any](
+	ctx context.Context, c *Connection, read func(context.Context) (T, error),
 ) (result T, err error) {
-	ctx, cancel := c.withTimeout(ctx, c.config.RequestTimeout)
+	ctx, cancel := c.WithRequestTimeout(ctx)
 	defer cancel()
 
 	redraws := maxRedraws
-	_ = c.retry(ctx, func() error {
-		attempt, cancel := c.withTimeout(ctx, c.config.attemptTimeout())
+	_ = c.Retry(ctx, func() error {
+		attempt, cancel := c.WithAttemptTimeout(ctx)
 		defer cancel()
 
 		turnedAway, silent := c.turnedAway.Load(), c.silent.count()
@@ -41,10 +41,10 @@ func readFromBrokers[T any](
 		switch {
 		case err == nil:
 		case c.turnedAway.Load() != turnedAway, c.silent.count() != silent:
-			return retriable(err)
+			return Retriable(err)
 		case isUnconnected(err) && redraws > 0:
 			redraws--
-			return retriable(err)
+			return Retriable(err)
 		}
 		return nil
 	})
@@ -59,20 +59,19 @@ func isUnconnected(err error) bool {
 	return (isRefused || kgo.IsRetryableBrokerErr(err)) && !is(context.DeadlineExceeded, os.ErrDeadlineExceeded)(err)
 }
 
-// sender sends a request, and returns the response and the name of the responding broker.
-type sender interface {
-	send(ctx context.Context, request kmsg.Request) (kmsg.Response, string, error)
-}
-
 // oneBroker sends requests to one broker, without failover.
 type oneBroker struct {
-	conn *connection
+	conn *Connection
 	id   int64
 }
 
-func (b oneBroker) send(ctx context.Context, request kmsg.Request) (kmsg.Response, string, error) {
+// Broker returns a sender to one broker, without failover.
+func (c *Connection) Broker(id int64) Sender { return oneBroker{c, id} }
+
+// Send implements [Sender].
+func (b oneBroker) Send(ctx context.Context, request kmsg.Request) (kmsg.Response, string, error) {
 	name := fmt.Sprintf("broker %d", b.id)
-	response, err := readFromBrokers(ctx, b.conn, func(ctx context.Context) (kmsg.Response, error) {
+	response, err := ReadDirect(ctx, b.conn, func(ctx context.Context) (kmsg.Response, error) {
 		return b.conn.kgo.Broker(int(b.id)).Request(ctx, request)
 	})
 	switch {
@@ -84,16 +83,16 @@ func (b oneBroker) send(ctx context.Context, request kmsg.Request) (kmsg.Respons
 	return nil, name, &UnreachableError{Request: kmsg.NameForKey(request.Key()), Broker: name, Cause: err}
 }
 
-// askEach sends a request to all brokers at once. It returns the responses by broker ID, and the failure of the first
+// AskEach sends a request to all brokers at once. It returns the responses by broker ID, and the failure of the first
 // broker that has none.
-func askEach[Response kmsg.Response](
-	ctx context.Context, c *connection, brokers []placement.Broker, newRequest func() kmsg.Request,
+func AskEach[Response kmsg.Response](
+	ctx context.Context, c *Connection, brokers []placement.Broker, newRequest func() kmsg.Request,
 ) (map[int64]Response, error) {
 	all, failures := make([]Response, len(brokers)), make([]error, len(brokers))
 	var requests sync.WaitGroup
 	for i, broker := range brokers {
 		requests.Go(func() {
-			all[i], _, failures[i] = sendRequest[Response](ctx, oneBroker{c, broker.ID}, newRequest())
+			all[i], _, failures[i] = Request[Response](ctx, oneBroker{c, broker.ID}, newRequest())
 		})
 	}
 	requests.Wait()

@@ -13,6 +13,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
@@ -24,7 +25,7 @@ func rejection(
 ) problem.Problem {
 	var (
 		response    *kafka.Error
-		silent      *kafka.UnreachableError
+		silent      *conn.UnreachableError
 		lost        *kafka.NotStoredError
 		reassigning *kafka.ReassigningError
 		unfinished  *kafka.UnfinishedError

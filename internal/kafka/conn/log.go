@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package kafka
+package conn
 
 import (
 	"context"
@@ -56,18 +56,18 @@ func (l *eventLog) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, e2e kgo.Broke
 		return // logged as part of the connection
 	}
 	l.event("Kafka responded", "Kafka did not respond", e2e.Err(),
-		"request", kmsg.NameForKey(key), "broker", brokerName(meta), "took", e2e.DurationE2E(), "bytes", e2e.BytesRead)
+		"request", kmsg.NameForKey(key), "broker", BrokerName(meta), "took", e2e.DurationE2E(), "bytes", e2e.BytesRead)
 }
 
 // OnBrokerConnect is called by the client library after each connection attempt, including authentication.
 func (l *eventLog) OnBrokerConnect(meta kgo.BrokerMetadata, took time.Duration, _ net.Conn, err error) {
-	l.event("Connected to Kafka", "Could not connect to Kafka", err, "broker", brokerName(meta), "took", took)
+	l.event("Connected to Kafka", "Could not connect to Kafka", err, "broker", BrokerName(meta), "took", took)
 }
 
 // OnBrokerThrottle is called by the client library after a throttled response.
 func (l *eventLog) OnBrokerThrottle(meta kgo.BrokerMetadata, interval time.Duration, _ bool) {
 	l.write(context.Background(), slog.LevelWarn, "Kafka is throttling this client",
-		"broker", brokerName(meta), "for", interval)
+		"broker", BrokerName(meta), "for", interval)
 }
 
 // Level implements [kgo.Logger].

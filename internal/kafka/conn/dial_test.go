@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-package kafka
+package conn
 
 import (
 	"context"
@@ -93,7 +93,7 @@ func TestConnect_GivesUpInTime(t *testing.T) {
 				}
 				defer client.Close()
 				began := time.Now()
-				_, err = client.Cluster.Snapshot(t.Context())
+				_, _, err = client.Send(t.Context(), OnlyBrokers())
 				if took := time.Since(began); !errors.Is(err, test.err) || took < test.after || took > test.before {
 					t.Errorf("%v after %s", err, took)
 				}

@@ -1,0 +1,53 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package conn
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kgo"
+)
+
+// throttles tracks when broker throttling ends. Until then, the client library delays all requests on the connection,
+// including reads (KIP-219), so an unadjusted deadline could expire before a request is sent.
+type throttles struct {
+	until atomic.Int64 // Unix milliseconds
+}
+
+// OnBrokerThrottle is called by the client library after a throttled response.
+func (t *throttles) OnBrokerThrottle(_ kgo.BrokerMetadata, interval time.Duration, afterResponse bool) {
+	if afterResponse { // otherwise the broker has already delayed the response
+		t.until.Store(max(t.until.Load(), time.Now().Add(interval).UnixMilli()))
+	}
+}
+
+// AwaitThrottling blocks until throttling ends. It returns false if ctx ends first.
+func (c *Connection) AwaitThrottling(ctx context.Context) bool {
+	select {
+	case <-time.After(time.Until(time.UnixMilli(c.throttles.until.Load()))):
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// withTimeout returns a context with the timeout, extended by the remaining throttle time.
+func (c *Connection) withTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
+	return context.WithTimeout(ctx, timeout+max(0, time.Until(time.UnixMilli(c.throttles.until.Load()))))
+}
+
+// WithRequestTimeout returns a context that ends after the request timeout, not counting throttling.
+func (c *Connection) WithRequestTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
+	return c.withTimeout(ctx, c.config.RequestTimeout)
+}
+
+// WithAttemptTimeout is like [Connection.WithRequestTimeout], but leaves time for another attempt.
+func (c *Connection) WithAttemptTimeout(ctx context.Context) (context.Context, context.CancelFunc) {
+	return c.withTimeout(ctx, c.config.attemptTimeout())
+}
+
+// RequestTimeout is the time in which a request must get its response, over all attempts.
+func (c *Connection) RequestTimeout() time.Duration { return c.config.RequestTimeout }

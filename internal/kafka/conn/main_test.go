@@ -1,0 +1,13 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package conn
+
+import (
+	"testing"
+
+	"go.uber.org/goleak"
+)
+
+// A closed connection must leave no goroutines behind.
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
