@@ -40,7 +40,7 @@ func (c *Cluster) Check(change Change) []problem.Problem {
 	changed[topicconfig.Throughput] = rate > 0 && isNewRate
 	changed[topicconfig.Partitions] = change.changesPartitions()
 
-	found := c.checkTiering(topicconfig.TieredChange{
+	found := c.checkSettings(topicconfig.Change{
 		Topic: change.After.Name, Unknown: change.After.Unknown, Changed: changed,
 		MayDeleteRemote: allowsRemoteDeletion(change.After),
 		Load:            c.loadOf(&change.After, change.MeasuredBytesPerSecond),
@@ -56,6 +56,32 @@ func (c *Cluster) Check(change Change) []problem.Problem {
 				"delete_remote_data_on_disable = true.", change.After.Name))
 	}
 	return problems
+}
+
+// checkSettings completes a change with the topic's states and the cluster's properties, and validates it.
+func (c *Cluster) checkSettings(change topicconfig.Change, before, after State) []problem.Problem {
+	change.Before, change.After = before.Settings, after.Settings
+	change.Overridden = keysOf(topicconfig.Alteration{Set: after.Overrides})
+	change.OverriddenBefore = keysOf(topicconfig.Alteration{Set: before.Overrides})
+
+	capabilities := c.Capabilities
+	capabilities.Principal, capabilities.Service = c.Principal, c.Platform.Topics
+	if c.Platform.Tiers != nil {
+		capabilities.Tiers = *c.Platform.Tiers
+	}
+	return append(checkInternalTiering(c, change, after), capabilities.Check(change)...)
+}
+
+// keysOf returns the keys that a change sets or removes.
+func keysOf(change topicconfig.Alteration) map[string]bool {
+	keys := map[string]bool{}
+	for key := range change.Set {
+		keys[key] = true
+	}
+	for _, key := range change.Remove {
+		keys[key] = true
+	}
+	return keys
 }
 
 func (c *Cluster) loadOf(topic *TopicSpec, measured int64) topicconfig.Load {
@@ -105,7 +131,7 @@ func checkDeclared(c *Cluster, change Change) []problem.Problem {
 		if declared || topicconfig.IsUnlisted(key) {
 			continue
 		}
-		if c.Tiering.Version.Before(3, 6) && slices.Contains(topicconfig.TieredKeys(), key) {
+		if c.Capabilities.Version.Before(3, 6) && slices.Contains(topicconfig.TieredKeys(), key) {
 			continue // the tiered storage rules report the version
 		}
 

@@ -90,7 +90,7 @@ func checkMinInSyncReplicas(c *Cluster, change Change) []problem.Problem {
 	after, replicas := c.Result(change), change.After.ReplicationFactor
 	minimum, err := after.Settings.Integer(key)
 	_, isOverride := after.Overrides[key]
-	isHarmless := !isOverride && c.Tiering.Version.AtLeast(3, 7)
+	isHarmless := !isOverride && c.Capabilities.Version.AtLeast(3, 7)
 	if err != nil || replicas == 0 || minimum <= replicas || isHarmless {
 		return nil
 	}

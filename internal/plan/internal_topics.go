@@ -88,7 +88,7 @@ func outlives(settings topicconfig.Settings, limit retention.Limit) bool {
 
 // checkInternalTiering rejects tiered storage on an internal topic (UnifiedLog.isRemoteLogEnabled, Apache Kafka 4.4),
 // and warns about remote data that would outlive its metadata.
-func checkInternalTiering(c *Cluster, change topicconfig.TieredChange, after State) []problem.Problem {
+func checkInternalTiering(c *Cluster, change topicconfig.Change, after State) []problem.Problem {
 	if !after.Settings.IsTiered() {
 		return nil
 	}

@@ -40,8 +40,8 @@ type Cluster struct {
 	Lacks []Feature
 	// Declared are the topic settings that the cluster supports. It is empty if the cluster does not list them.
 	Declared map[string]topicconfig.Type
-	// Tiering has the version and broker settings that the tiered storage rules depend on.
-	Tiering topicconfig.Tiering
+	// Capabilities are the version and the broker settings that the rules for topic settings depend on.
+	Capabilities topicconfig.Capabilities
 	// TopicPrefix restricts the storage limit to topics whose names start with it.
 	TopicPrefix string
 	// DiskUsedPercent is the disk usage that projections assume. Some services delete sooner on a fuller disk.
@@ -259,7 +259,8 @@ func (c *Cluster) Scenario(topic State) (scenario retention.Scenario, compactsOn
 	}
 
 	scenario = retention.Scenario{
-		Rules: rules, Version: c.Tiering.Version, CheckMs: c.Tiering.CheckIntervalMs, TaskMs: c.Tiering.TaskIntervalMs,
+		Rules: rules, Version: c.Capabilities.Version, CheckMs: c.Capabilities.CheckIntervalMs,
+		TaskMs:  c.Capabilities.TaskIntervalMs,
 		Cleanup: c.Platform.StorageOf(topic.Settings).Cleanup, DiskUsedPercent: c.DiskUsedPercent,
 	}
 	if purges := scenario.Cleanup.PurgePercent; purges > 0 { // a projection has room for all unexpired records

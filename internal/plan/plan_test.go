@@ -27,7 +27,10 @@ func cluster(topics map[string]topicconfig.Settings) *plan.Cluster {
 		Platform: platform.Kafka, Topics: map[string]plan.State{},
 		Brokers:  []placement.Broker{{ID: 1}, {ID: 2}, {ID: 3}},
 		NewTopic: plan.State{Partitions: 1, ReplicationFactor: 2, Settings: topicconfig.KafkaDefaults()},
-		Tiering:  topicconfig.Tiering{Version: topicconfig.Version{Major: 4, Minor: 4}, System: topicconfig.SupportOn},
+		Capabilities: topicconfig.Capabilities{
+			Version: topicconfig.Version{Major: 4, Minor: 4},
+			System:  topicconfig.SupportOn,
+		},
 	}
 
 	for name, overrides := range topics {
@@ -239,7 +242,7 @@ func TestCheck_InSyncReplicas(t *testing.T) {
 		{"3", "1", 9, true}, {"2", "3", 6, false}, {"", "3", 6, true}, {"", "3", 7, false},
 	} {
 		c := cluster(nil)
-		c.Tiering.Version = topicconfig.Version{Major: 3, Minor: test.minor}
+		c.Capabilities.Version = topicconfig.Version{Major: 3, Minor: test.minor}
 		c.NewTopic.Settings = topicconfig.Settings{"min.insync.replicas": test.inherited}.Over(c.NewTopic.Settings)
 		settings := topicconfig.Settings{}
 		if test.overrides != "" {

@@ -82,35 +82,9 @@ func (c *Cluster) CheckTieredStorage(name string, live State, topic *Change,
 		}
 	}
 
-	return c.checkTiering(topicconfig.TieredChange{
+	return c.checkSettings(topicconfig.Change{
 		Topic: name, Unknown: unknown, Changed: keysOf(tiers.Settings), MayDeleteRemote: tiers.MayDeleteRemote,
 	}, before, c.With(now, tiers.Settings))
-}
-
-// checkTiering completes a change with the topic's states and the cluster's properties, and validates it.
-func (c *Cluster) checkTiering(change topicconfig.TieredChange, before, after State) []problem.Problem {
-	change.Before, change.After = before.Settings, after.Settings
-	change.Overridden = keysOf(topicconfig.Alteration{Set: after.Overrides})
-	change.OverriddenBefore = keysOf(topicconfig.Alteration{Set: before.Overrides})
-
-	tiering := c.Tiering
-	tiering.Principal, tiering.Service = c.Principal, c.Platform.Topics
-	if c.Platform.Tiers != nil {
-		tiering.Tiers = *c.Platform.Tiers
-	}
-	return append(checkInternalTiering(c, change, after), tiering.Check(change)...)
-}
-
-// keysOf returns the keys that a change sets or removes.
-func keysOf(change topicconfig.Alteration) map[string]bool {
-	keys := map[string]bool{}
-	for key := range change.Set {
-		keys[key] = true
-	}
-	for _, key := range change.Remove {
-		keys[key] = true
-	}
-	return keys
 }
 
 // isTieredStorageKey reports whether a setting belongs to tiered storage. A topic resource manages these settings only

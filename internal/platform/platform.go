@@ -95,6 +95,15 @@ func Names() []string {
 	return names
 }
 
+// Choices lists the values of the platform argument with their titles, in Markdown.
+func Choices() string {
+	var choices []string
+	for _, p := range All() {
+		choices = append(choices, fmt.Sprintf("`%s` (%s)", p.Name, p.Title))
+	}
+	return strings.Join(choices, ", ")
+}
+
 // Named returns the platform with the given name.
 func Named(name string) (Platform, error) {
 	i := slices.Index(Names(), name)

@@ -36,7 +36,7 @@ func newClusterInfo(
 			Partitions: snapshot.Defaults.Partitions, Settings: defaults,
 			ReplicationFactor: cmp.Or(snapshot.Defaults.ReplicationFactor, settings.Platform.FixedReplicationFactor()),
 		},
-		Tiering: topicconfig.Tiering{
+		Capabilities: topicconfig.Capabilities{
 			Version: capabilities.Version, ZooKeeper: capabilities.ZooKeeper, System: capabilities.TieredStorage,
 			CheckIntervalMs: capabilities.CheckIntervalMs, TaskIntervalMs: capabilities.TaskIntervalMs,
 		},

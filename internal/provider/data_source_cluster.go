@@ -110,11 +110,11 @@ func (d *clusterDataSource) Read(ctx context.Context, req datasource.ReadRequest
 	model.Platform = types.StringValue(c.Platform.Name)
 	model.ClusterID = types.StringValue(c.snapshot.ClusterID)
 	model.Version, model.TieredStorage = types.StringNull(), types.BoolNull()
-	if c.Tiering.Version.Known() {
-		model.Version = types.StringValue(c.Tiering.Version.String())
+	if c.Capabilities.Version.Known() {
+		model.Version = types.StringValue(c.Capabilities.Version.String())
 	}
-	if c.Tiering.System != topicconfig.SupportUnknown {
-		model.TieredStorage = types.BoolValue(c.Tiering.System == topicconfig.SupportOn)
+	if c.Capabilities.System != topicconfig.SupportUnknown {
+		model.TieredStorage = types.BoolValue(c.Capabilities.System == topicconfig.SupportOn)
 	}
 
 	model.Brokers = []brokerModel{}

@@ -11,6 +11,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
@@ -47,8 +48,8 @@ func timelineInputAttributes() map[string]schema.Attribute {
 			MarkdownDescription: "Topic settings, such as `\"retention.ms\"`. They take precedence over the settings " +
 				"of `topic` and the platform's defaults.",
 		},
-		"platform": text("The platform whose retention rules apply: `kafka`, `event_streams`, " +
-			"`msk`, `msk_express` or `apsaramq`. Default: the provider's platform."),
+		"platform": text("The platform whose retention rules apply, one of " + platform.Choices() +
+			". Default: the provider's platform."),
 		"version": text("The Kafka version, such as `3.9`. Default: the cluster's version if " +
 			"`topic` is set, otherwise the latest."),
 		"throughput_bytes_per_second": integer("Write rate of the whole topic, in stored bytes per second, spread " +

@@ -5,7 +5,6 @@ package provider
 
 import (
 	"fmt"
-	"sync"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 )
@@ -15,54 +14,41 @@ import (
 // in either order, which loses the records.
 //
 // Each resource therefore registers its names once, and a second registration of a name is an error.
-type nameUse struct {
-	mu      sync.Mutex
-	used    map[string]bool // by a plan call
-	read    map[string]bool // by a refresh: Terraform manages the topic
-	created map[string]bool // a create has begun
-	deleted map[string]bool // a delete has begun
-}
+type nameUse struct{ records[nameRecord] }
 
-func newNameUse() *nameUse {
-	return &nameUse{
-		used:    map[string]bool{},
-		read:    map[string]bool{},
-		created: map[string]bool{},
-		deleted: map[string]bool{},
-	}
-}
-
-// note adds a name to set, and reports whether it was in other.
-func (n *nameUse) note(name string, set, other map[string]bool) bool {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	was := other[name]
-	set[name] = true
-	return was
+// nameRecord is what has happened to one name.
+type nameRecord struct {
+	isUsed    bool // by a plan call
+	isRead    bool // by a refresh: Terraform manages the topic
+	isCreated bool // a create has begun
+	isDeleted bool // a delete has begun
 }
 
 // use registers a planned name, and reports whether another resource has already done so.
-func (n *nameUse) use(name string) (twice bool) { return n.note(name, n.used, n.used) }
+func (n *nameUse) use(name string) (twice bool) {
+	n.update(name, func(r *nameRecord) { twice, r.isUsed = r.isUsed, true })
+	return twice
+}
 
 // withdraw releases the names of a plan that Terraform has discarded.
 func (n *nameUse) withdraw(names ...string) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
 	for _, name := range names {
-		delete(n.used, name)
+		n.update(name, func(r *nameRecord) { r.isUsed = false })
 	}
 }
 
 // noteRead records that Terraform has refreshed, and therefore manages, a topic.
-func (n *nameUse) noteRead(name string) { n.note(name, n.read, n.read) }
+func (n *nameUse) noteRead(name string) { n.update(name, func(r *nameRecord) { r.isRead = true }) }
 
 // beginCreate records the start of a create, and reports whether a delete started before it.
-func (n *nameUse) beginCreate(name string) (deleted bool) { return n.note(name, n.created, n.deleted) }
+func (n *nameUse) beginCreate(name string) (deleted bool) {
+	return n.update(name, func(r *nameRecord) { r.isCreated = true }).isDeleted
+}
 
 // beginDelete records the start of a delete, and reports whether it may continue. If this apply has already created the
 // topic for another resource, it adds a warning and returns false.
 func (n *nameUse) beginDelete(name string, diags *diag.Diagnostics) bool {
-	if wasCreated := n.note(name, n.deleted, n.created); !wasCreated {
+	if record := n.update(name, func(r *nameRecord) { r.isDeleted = true }); !record.isCreated {
 		return true
 	}
 
@@ -71,12 +57,6 @@ func (n *nameUse) beginDelete(name string, diags *diag.Diagnostics) bool {
 	return false
 }
 
-func (n *nameUse) wasRead(name string) bool { return n.has(name, n.read) }
+func (n *nameUse) wasRead(name string) bool { return n.of(name).isRead }
 
-func (n *nameUse) wasCreated(name string) bool { return n.has(name, n.created) }
-
-func (n *nameUse) has(name string, set map[string]bool) bool {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return set[name]
-}
+func (n *nameUse) wasCreated(name string) bool { return n.of(name).isCreated }

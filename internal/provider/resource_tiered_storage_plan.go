@@ -87,7 +87,7 @@ func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
 		return
 	}
 
-	both := p.session.recordPlan(name, func(both *planned) {
+	both := p.session.planned.update(name, func(both *planned) {
 		both.tierKeys = append(both.tierKeys, topicconfig.RemoteStorageEnable)
 	})
 	live := c.Topics[name]
@@ -145,7 +145,7 @@ func (p *tieredStoragePlanner) register() (plan.TieredStorageChange, planned) {
 
 	configured, unknown := p.config.settings()
 	tiers := p.cluster.DiffTieredStorage(live, prior, configured, unknown, p.config.DeleteRemoteData.ValueBool())
-	return tiers, p.session.recordPlan(p.config.topic(), func(both *planned) {
+	return tiers, p.session.planned.update(p.config.topic(), func(both *planned) {
 		both.tierKeys = slices.AppendSeq(configured.Keys(), maps.Keys(unknown))
 		if len(unknown) == 0 && !tiers.Settings.Empty() {
 			both.tiers = &tiers

@@ -233,7 +233,7 @@ func (r *topicResource) Refresh(
 			topic.ReplicationFactor = prior // during a reassignment, metadata lists both old and new replicas
 		}
 		if !state.Partitions.IsNull() && state.Partitions.ValueInt64() < topic.Partitions {
-			s.guard.repartitioned.Store(topic.Name, true)
+			s.guard.findings.update(topic.Name, func(f *findings) { f.isRepartitioned = true })
 		}
 
 		before := state

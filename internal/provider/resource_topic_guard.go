@@ -26,12 +26,16 @@ type topicGuard struct {
 
 	// metricNames are the names of the planned topics, by [topicconfig.MetricName].
 	metricNames sync.Map
-	// foreign is the set of names under which a refresh found a different topic than the one in the state.
-	foreign sync.Map
-	// drifted has the errors of the plans that only warned about drift, by topic name.
-	drifted sync.Map
-	// repartitioned is the set of topics in which a refresh found more partitions than the state had.
-	repartitioned sync.Map
+	findings    records[findings]
+}
+
+// findings are the differences between a topic and its state that earlier calls have noticed.
+type findings struct {
+	// isForeign is set if a refresh found a different topic under the name, and isRepartitioned if it found more
+	// partitions.
+	isForeign, isRepartitioned bool
+	// drift is the error of a plan that only warned about it.
+	drift []problem.Problem
 }
 
 // checkNames rejects a plan in which one resource gives up a name and another takes it. before and after are this
@@ -77,7 +81,7 @@ func (g *topicGuard) checkNew(before, after string) []problem.Problem {
 	}
 
 	// Terraform passes no private state when it deletes a tainted resource, so Delete cannot compare cluster IDs.
-	if _, foreign := g.foreign.Load(after); foreign {
+	if g.findings.of(after).isForeign {
 		return []problem.Problem{problem.Errorf("name", "Topic identity does not match the state",
 			"Topic %q is tainted, but replacing it would delete a topic that this state does not manage.\n"+
 				"If this is the wrong cluster, correct bootstrap_servers. Otherwise, run terraform untaint ADDRESS "+
@@ -135,18 +139,17 @@ func (g *topicGuard) checkCollision(name string) []problem.Problem {
 // postponeDrift turns the error of [topicGuard.checkDrift] into a warning, for a plan that Terraform may discard. If it
 // refreshes the topic next, the error is void. Otherwise Update reports it.
 func (g *topicGuard) postponeDrift(name string, drift problem.Problem) []problem.Problem {
-	g.drifted.Store(name, drift)
+	g.findings.update(name, func(f *findings) { f.drift = []problem.Problem{drift} })
 	drift.Severity = problem.Warning
 	return []problem.Problem{drift}
 }
 
 // postponedDrift returns the error that [topicGuard.postponeDrift] has held back.
 func (g *topicGuard) postponedDrift(name string) []problem.Problem {
-	stored, _ := g.drifted.Load(name)
-	if drift, found := stored.(problem.Problem); found && !g.topics.wasRead(name) {
-		return []problem.Problem{drift}
+	if g.topics.wasRead(name) {
+		return nil
 	}
-	return nil
+	return g.findings.of(name).drift
 }
 
 // checkDrift rejects updating a topic that has drifted since the plan, because Terraform does not refresh during

@@ -160,7 +160,7 @@ func (p *topicPlanner) planCreateOrUpdate(ctx context.Context) {
 	before, configured := p.priorTopic(), p.config.topic()
 	configured.Consent.Used = usedConsent
 	change := p.cluster.Diff(before, p.cluster.Complete(before, configured))
-	_, change.PartitionsDrifted = p.session.guard.repartitioned.Load(change.After.Name)
+	change.PartitionsDrifted = p.session.guard.findings.of(change.After.Name).isRepartitioned
 	p.config.complete(p.state, change.After)
 	if p.hasChanges() || !change.Empty() {
 		p.session.reported.noteChange(p.cluster, change)
@@ -307,7 +307,7 @@ func (p *topicPlanner) planStorage(ctx context.Context, change plan.Change) bool
 		return false
 	}
 
-	tiers := p.session.plannedSoFar(change.After.Name).tiers
+	tiers := p.session.planned.of(change.After.Name).tiers
 	return p.report(p.session.limiter.checkTopic(ctx, p.cluster, change, tiers))
 }
 
@@ -346,7 +346,7 @@ func (p *topicPlanner) register(change plan.Change) []problem.Problem {
 	}
 
 	name := change.After.Name
-	both := p.session.recordPlan(name, func(both *planned) {
+	both := p.session.planned.update(name, func(both *planned) {
 		both.topicKeys = keys
 		if !change.Empty() {
 			both.topic = change.Shared(p.session.pool)

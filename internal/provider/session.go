@@ -51,8 +51,9 @@ type session struct {
 
 	mu      sync.Mutex
 	cluster *clusterInfo
-	planned map[string]planned
-	pool    topicconfig.Pool[string] // for the settings in planned
+
+	planned records[planned]
+	pool    topicconfig.Pool[string] // for the settings in planned; only used during its updates
 }
 
 // planned is what the topic resource and the tiered storage resource have planned for one topic.
@@ -83,8 +84,7 @@ func sessionWith(client *kafka.Client, settings providerconfig.Settings, terrafo
 	s := &session{
 		settings: settings, terraform: terraform, client: client,
 		phase: run.Phase, changes: run.Changes, drafts: run.Drafts, markers: run.Markers, reporter: run.Reporter,
-		topics: newNameUse(), tiers: newNameUse(),
-		planned: map[string]planned{}, pool: topicconfig.Pool[string]{},
+		topics: &nameUse{}, tiers: &nameUse{}, pool: topicconfig.Pool[string]{},
 	}
 
 	s.guard = &topicGuard{settings: settings, client: client, phase: run.Phase, markers: run.Markers, topics: s.topics}
@@ -121,7 +121,7 @@ func (s *session) clusterFacts(ctx context.Context) (accounts.ClusterFacts, erro
 		return accounts.ClusterFacts{}, err
 	}
 
-	facts := accounts.ClusterFacts{Version: c.Tiering.Version, Validates: validates(s.settings, c)}
+	facts := accounts.ClusterFacts{Version: c.Capabilities.Version, Validates: validates(s.settings, c)}
 	if !facts.Validates {
 		facts.NotValidated = s.validator.notValidated(nil)
 	}
@@ -163,23 +163,6 @@ func (s *session) open(ctx context.Context) (*clusterInfo, error) {
 		})
 	}
 	return s.cluster, nil
-}
-
-// recordPlan records a planned change of a topic, and returns everything planned for it so far.
-func (s *session) recordPlan(topic string, record func(*planned)) planned {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	p := s.planned[topic]
-	record(&p)
-	s.planned[topic] = p
-	return p
-}
-
-// plannedSoFar returns everything planned for a topic so far.
-func (s *session) plannedSoFar(topic string) planned {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.planned[topic]
 }
 
 // find looks a topic up in the snapshot. A topic that the principal may not read is an error, not a missing topic.

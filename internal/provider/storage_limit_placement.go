@@ -17,7 +17,7 @@ import (
 // checkCordons rejects a new replication factor that needs a cordoned broker.
 func (l *storageLimiter) checkCordons(ctx context.Context, c *clusterInfo, change plan.Change) []problem.Problem {
 	isReassigned := change.Before != nil && change.ChangesReplicas() && change.After.ReplicationFactor > 0
-	if !isReassigned || c.Tiering.Version.Before(4, 3) || !c.Platform.HasDisks {
+	if !isReassigned || c.Capabilities.Version.Before(4, 3) || !c.Platform.HasDisks {
 		return nil
 	}
 

@@ -29,26 +29,41 @@ func (s Settings) Principal() problem.Principal {
 	return auth
 }
 
-// MissingPermission explains how to fix an authorization error. It returns "" for other errors.
+// permission is what a request needs: an operation on its topic, or on the cluster if it has none or says so.
+type permission struct {
+	operation   string
+	isOnCluster bool
+}
+
+// permissions has the requests for topics and disks (Apache Kafka documentation, Operations and Resources on
+// Protocols). Package accounts explains its own.
+var permissions = map[string]permission{
+	"Metadata":                    {operation: "Describe"},
+	"ListOffsets":                 {operation: "Describe"},
+	"DescribeConfigs":             {operation: "DescribeConfigs"},
+	"CreateTopics":                {operation: "Create"},
+	"DeleteTopics":                {operation: "Delete"},
+	"CreatePartitions":            {operation: "Alter"},
+	"IncrementalAlterConfigs":     {operation: "AlterConfigs"},
+	"DescribeLogDirs":             {operation: "Describe", isOnCluster: true},
+	"ListPartitionReassignments":  {operation: "Describe", isOnCluster: true},
+	"AlterPartitionReassignments": {operation: "Alter", isOnCluster: true},
+}
+
+// MissingPermission explains how to fix an authorization error. It returns "" for other errors, and rather than guess,
+// for other requests.
 func (s Settings) MissingPermission(err error) string {
 	var response *kafka.Error
 	if !errors.As(err, &response) || !kafka.IsAuthorization(err) {
 		return ""
 	}
 
-	operation := map[string]string{
-		"CreateTopics": "Create", "DeleteTopics": "Delete", "CreatePartitions": "Alter",
-		"AlterPartitionReassignments": "Alter", "DescribeConfigs": "DescribeConfigs",
-		"IncrementalAlterConfigs": "AlterConfigs",
-	}[response.Request]
-	if operation == "" {
-		operation = "Describe"
+	needed, isKnown := permissions[response.Request]
+	switch {
+	case !isKnown:
+		return ""
+	case needed.isOnCluster:
+		return s.Principal().Grant(problem.Cluster, needed.operation)
 	}
-
-	topic := response.Topic
-	if response.Request == "AlterPartitionReassignments" {
-		topic = problem.Cluster
-	}
-
-	return s.Principal().Grant(topic, operation)
+	return s.Principal().Grant(response.Topic, needed.operation)
 }

@@ -52,12 +52,7 @@ var providerArguments = append([]argument{
 			"the same with `socks5h`. The proxy resolves broker host names in both cases. Default port: 1080.",
 	},
 	{"request_timeout", kindString, "", "Timeout for each request, from `100ms` to `30m`. Default: `30s`."},
-	{
-		"platform", kindString, "",
-		"Kind of cluster: `kafka`, `event_streams` (IBM Event Streams), `msk` (Amazon MSK " +
-			"with Standard brokers), `msk_express` (with Express brokers) or `apsaramq` (ApsaraMQ for " +
-			"Kafka). Default: `kafka`.",
-	},
+	{"platform", kindString, "", "Kind of cluster, one of " + platform.Choices() + ". Default: `kafka`."},
 	{
 		"plan_validation", kindString, "",
 		"Whether the cluster also validates the plan. `broker` sends planned changes as " +

@@ -16,7 +16,7 @@ import (
 // report returns what the provider makes of the brokers' answers.
 func (w *world) report() *fixture {
 	f := newFixture(int64(len(w.brokers)), make([]int64, w.disksPerBroker())...)
-	f.Brokers, f.Tiering.CheckIntervalMs = w.brokers, hour
+	f.Brokers, f.Capabilities.CheckIntervalMs = w.brokers, hour
 	for i, size := range w.sizes {
 		f.resize(i, size, w.nonKafka[i])
 	}

@@ -32,7 +32,7 @@ var adviceRules = []func(*check) *advice{
 
 // advise reports the effects that this change causes or worsens.
 func advise(c *check) {
-	before := &check{Tiering: c.Tiering, TieredChange: TieredChange{
+	before := &check{Capabilities: c.Capabilities, Change: Change{
 		After: c.Before, Overridden: c.OverriddenBefore, Load: c.LoadBefore,
 	}}
 	for _, rule := range adviceRules {

@@ -22,8 +22,8 @@ const (
 	SupportOn
 )
 
-// Tiering describes the properties of a cluster that the tiered storage and segment rules depend on.
-type Tiering struct {
+// Capabilities are the properties of a cluster that the rules for topic settings depend on.
+type Capabilities struct {
 	// Version is the Kafka version. If it is unknown, version-specific rules are skipped.
 	Version Version
 	// ZooKeeper is set for Kafka 3.9 in ZooKeeper mode.
@@ -41,8 +41,8 @@ type Tiering struct {
 	CheckIntervalMs, TaskIntervalMs int64
 }
 
-// TieredChange is the creation or update of one topic.
-type TieredChange struct {
+// Change is the creation or update of one topic.
+type Change struct {
 	Topic string
 	// Before is the current effective configuration, or nil for a new topic.
 	Before Settings
@@ -69,10 +69,10 @@ type Load struct {
 	ReplicasPerBroker int64
 }
 
-// Partitions stands for the number of partitions in [TieredChange.Changed].
+// Partitions stands for the number of partitions in [Change.Changed].
 const Partitions = "partitions"
 
-// Throughput stands for the topic's write rate in [TieredChange.Changed]. It is not a Kafka setting.
+// Throughput stands for the topic's write rate in [Change.Changed]. It is not a Kafka setting.
 const Throughput = "throughput_bytes_per_second"
 
 // changeRules run in this order, which is also the order of problems of equal severity.
@@ -94,25 +94,26 @@ var changeRules = []func(*check){
 	advise,
 }
 
-// Check validates a change against the tiered storage and segment rules, and returns the problems by severity. If there
+// Check validates a change against the rules for topic settings, and returns the problems by severity. If there
 // are errors, it omits the warnings, because the change will not be applied.
-func (t Tiering) Check(change TieredChange) []problem.Problem {
-	c := &check{Tiering: t, TieredChange: change}
+func (c Capabilities) Check(change Change) []problem.Problem {
+	checked := &check{Capabilities: c, Change: change}
 	for _, rule := range changeRules {
-		rule(c)
+		rule(checked)
 	}
 
-	slices.SortStableFunc(c.problems, func(a, b problem.Problem) int { return cmp.Compare(a.Severity, b.Severity) })
-	if i := slices.IndexFunc(c.problems, func(p problem.Problem) bool { return p.Severity != problem.Error }); i > 0 {
-		return c.problems[:i]
+	problems := checked.problems
+	slices.SortStableFunc(problems, func(a, b problem.Problem) int { return cmp.Compare(a.Severity, b.Severity) })
+	if i := slices.IndexFunc(problems, func(p problem.Problem) bool { return p.Severity != problem.Error }); i > 0 {
+		return problems[:i]
 	}
-	return c.problems
+	return problems
 }
 
 // check gives the rules access to one change and collects their problems.
 type check struct {
-	Tiering
-	TieredChange
+	Capabilities
+	Change
 	problems []problem.Problem
 }
 

@@ -24,8 +24,8 @@ import (
 // parseChange builds a change from a string such as "tiered local.retention.ms=5 -> retention.ms=6 consent". The
 // optional part before the arrow has the current overrides, and the rest the planned ones. Words without a period are
 // shorthands.
-func parseChange(text string) topicconfig.TieredChange {
-	c := topicconfig.TieredChange{Topic: "orders", Overridden: map[string]bool{}, After: topicconfig.KafkaDefaults()}
+func parseChange(text string) topicconfig.Change {
+	c := topicconfig.Change{Topic: "orders", Overridden: map[string]bool{}, After: topicconfig.KafkaDefaults()}
 	set := func(key, value string) { c.Overridden[key], c.After[key] = true, value }
 	for field := range strings.FieldsSeq(text) {
 		key, value, _ := strings.Cut(field, "=")
@@ -66,7 +66,7 @@ func parseChange(text string) topicconfig.TieredChange {
 }
 
 // cluster builds a cluster with tiered storage from a string such as "msk 4.1" or "3.9 zk".
-func cluster(text string) topicconfig.Tiering {
+func cluster(text string) topicconfig.Capabilities {
 	version, zooKeeper := strings.CutSuffix(text, " zk")
 	version, msk := strings.CutPrefix(version, "msk")
 	v, err := topicconfig.ParseVersion(version)
@@ -74,11 +74,11 @@ func cluster(text string) topicconfig.Tiering {
 		panic(err)
 	}
 
-	tiering := topicconfig.Tiering{Version: v, ZooKeeper: zooKeeper, System: topicconfig.SupportOn}
+	capabilities := topicconfig.Capabilities{Version: v, ZooKeeper: zooKeeper, System: topicconfig.SupportOn}
 	if msk {
-		tiering.Tiers = *platform.MSK.Tiers
+		capabilities.Tiers = *platform.MSK.Tiers
 	}
-	return tiering
+	return capabilities
 }
 
 // boundary tests a rule at its boundary, with one change that violates it and one that just satisfies it.
@@ -271,9 +271,9 @@ func TestMessages_RuleBoundaries(t *testing.T) {
 	}
 
 	for _, system := range []topicconfig.Support{topicconfig.SupportOff, topicconfig.SupportUnknown} {
-		tiering := topicconfig.Tiering{System: system}
-		appendDistinct(&messages, shown, tiering.Check(parseChange("tiered"))[0])
-		if problems := tiering.Check(parseChange("flush.ms=5")); len(problems) != 0 {
+		capabilities := topicconfig.Capabilities{System: system}
+		appendDistinct(&messages, shown, capabilities.Check(parseChange("tiered"))[0])
+		if problems := capabilities.Check(parseChange("flush.ms=5")); len(problems) != 0 {
 			t.Errorf("an untiered topic must not require tiered storage: %+v", problems)
 		}
 	}
@@ -314,7 +314,7 @@ func TestCheck_UnknownAndUnchangedValues(t *testing.T) {
 		}
 	}
 
-	absent := topicconfig.TieredChange{
+	absent := topicconfig.Change{
 		After: topicconfig.Settings{"remote.storage.enable": "true", "retention.ms": "x"},
 	}
 	if got := cluster("4.4").Check(absent); len(got) != 0 {
@@ -324,7 +324,7 @@ func TestCheck_UnknownAndUnchangedValues(t *testing.T) {
 
 func TestCheck_NoSegmentAdviceIfServiceFixesSegments(t *testing.T) {
 	t.Parallel()
-	service := topicconfig.Tiering{Service: platform.ApsaraMQ.Topics}
+	service := topicconfig.Capabilities{Service: platform.ApsaraMQ.Topics}
 	if got := service.Check(parseChange("retention.ms=86400000 rate=1000")); len(got) != 0 {
 		t.Errorf("%+v", got)
 	}
@@ -418,29 +418,29 @@ func TestCheck_SuggestedValuesAreValid(t *testing.T) {
 			}
 		}
 
-		tiering := cluster(pick("on", "", "3.6", "3.9", "4.0", "4.1", "4.4", "msk", "msk 3.6", "msk 4.4"))
+		capabilities := cluster(pick("on", "", "3.6", "3.9", "4.0", "4.1", "4.4", "msk", "msk 3.6", "msk 4.4"))
 		service := rapid.SampledFrom([]*topicconfig.Rules{nil, nil, eventStreams, express}).Draw(t, "service")
-		if tiering.Tiers.Vendor == "" && service != nil {
-			tiering.Service = service
+		if capabilities.Tiers.Vendor == "" && service != nil {
+			capabilities.Service = service
 			change += " remote.storage.enable=false" // these services have no tiered storage settings
 		}
 
-		problems := tiering.Check(parseChange(change))
+		problems := capabilities.Check(parseChange(change))
 		for _, p := range problems {
 			suggested := suggestion.FindStringSubmatch(p.Detail)
 			if suggested == nil {
 				continue
 			}
 
-			for _, q := range tiering.Check(parseChange(change + " " + p.At + "=" + suggested[1])) {
+			for _, q := range capabilities.Check(parseChange(change + " " + p.At + "=" + suggested[1])) {
 				same := func(old problem.Problem) bool { return old.Title == q.Title && old.At == q.At }
 				if same(p) || q.Severity == problem.Error && !slices.ContainsFunc(problems, same) {
 					t.Fatalf("%s\n%+v\nwith the suggested value: %+v", change, p, q)
 				}
 			}
 
-			if tiering.Service != nil &&
-				(!tiering.Service.Allows(p.At) || tiering.Service.Check(p.At, suggested[1]) != nil) {
+			if capabilities.Service != nil &&
+				(!capabilities.Service.Allows(p.At) || capabilities.Service.Check(p.At, suggested[1]) != nil) {
 				t.Fatalf("%+v: the service rejects the suggested value", p)
 			}
 		}

@@ -8,7 +8,7 @@
 // compare parsed values.
 //
 // [Settings.Validate] and [CheckName] reject what every Kafka version rejects. [Rules] adds the restrictions of hosted
-// services. [Tiering.Check] validates combinations of settings, which depend on the version and the platform.
+// services. [Capabilities.Check] validates combinations of settings, which depend on the version and the platform.
 //
 // The table in spec.go follows LogConfig.java in Apache Kafka 4.4. Other keys, such as vendor extensions, are compared
 // as trimmed strings.

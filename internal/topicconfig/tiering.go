@@ -56,10 +56,10 @@ func checkClusterSupport(c *check) {
 
 // predatesTiering reports whether the cluster is too old for tiered storage (KIP-405). Kafka 3.0 to 3.5 have its
 // settings but not the feature. Amazon MSK backported it to 2.8.2.tiered; Apache Kafka 2.8 has no such broker setting.
-func (t Tiering) predatesTiering() bool {
-	hasBrokerSetting := t.Version == Version{2, 8} && t.System != SupportUnknown
-	backported := t.Version == t.Tiers.BackportedTo || hasBrokerSetting
-	return t.Version.Before(3, 6) && !backported
+func (c Capabilities) predatesTiering() bool {
+	hasBrokerSetting := c.Version == Version{2, 8} && c.System != SupportUnknown
+	backported := c.Version == c.Tiers.BackportedTo || hasBrokerSetting
+	return c.Version.Before(3, 6) && !backported
 }
 
 // checkCleanupPolicy rejects compaction on a tiered topic, even in combination with delete. Kafka 4.1 also rejects an
@@ -103,8 +103,8 @@ func checkSettingVersions(c *check) {
 
 // lacks reports whether the cluster lacks the features of a version. In ZooKeeper mode, 3.9 rejects the tiered storage
 // settings that it introduced (LogConfig.validateNoInvalidRemoteStorageConfigsInZK, Apache Kafka 3.9).
-func (t Tiering) lacks(since Version) bool {
-	return t.Version.Before(since.Major, since.Minor) || t.ZooKeeper && since == Version{3, 9}
+func (c Capabilities) lacks(since Version) bool {
+	return c.Version.Before(since.Major, since.Minor) || c.ZooKeeper && since == Version{3, 9}
 }
 
 // checkLocalRetention checks that local retention does not exceed the total.
@@ -231,7 +231,7 @@ func checkDisabling(c *check) {
 // is already disabled, they give no boundary.
 func describeRemoteOnlyData(c *check) string {
 	var lost []string
-	was := check{Tiering: c.Tiering, TieredChange: TieredChange{After: c.Before}}
+	was := check{Capabilities: c.Capabilities, Change: Change{After: c.Before}}
 	for _, d := range dimensions {
 		limit, ok := was.localLimit(d)
 		total, _ := was.number(d.total)

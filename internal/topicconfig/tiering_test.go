@@ -34,10 +34,10 @@ func TestCheck_TieredStorageRequiresVersion(t *testing.T) {
 		{"3.6", on, "tiered", false},
 		{"", unknown, "tiered", false},
 	} {
-		tiering := cluster(tt.cluster)
-		tiering.System = tt.system
+		capabilities := cluster(tt.cluster)
+		capabilities.System = tt.system
 
-		problems := tiering.Check(parseChange(tt.change))
+		problems := capabilities.Check(parseChange(tt.change))
 		rejected := len(problems) > 0 && problems[0].Severity == problem.Error
 		if rejected != tt.rejected || rejected && !strings.Contains(problems[0].Detail, "requires Kafka 3.6") {
 			t.Errorf("%s on %q: %+v", tt.change, tt.cluster, problems)

@@ -23,7 +23,7 @@ func (e *InvalidError) Error() string {
 }
 
 // Validate returns the values that every Kafka version rejects, sorted by key. Version-specific ranges are left to the
-// broker, and combinations of settings to [Tiering.Check].
+// broker, and combinations of settings to [Capabilities.Check].
 func (s Settings) Validate() []*InvalidError {
 	var invalid []*InvalidError
 	for _, key := range s.Keys() {
