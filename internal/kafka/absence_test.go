@@ -42,3 +42,25 @@ func TestAbsence_IsNotConfirmedByAnError(t *testing.T) {
 		t.Errorf("got %d iterations, %v", iterations, err)
 	}
 }
+
+// The first absence makes the client list all credentials, and that list still has the one that it deletes next.
+func TestAbsence_OfADeletedCredentialIsBelieved(t *testing.T) {
+	t.Parallel()
+	fake, ctx := kafkatest.StartFake(t, kafkatest.FakeOptions{}), deadline(t, time.Minute)
+	credential := kafka.Credential{User: "orders", Mechanism: "SCRAM-SHA-512"}
+	if err := opened(t, fake, 30*time.Second).Accounts.SetCredential(ctx, credential, "a-secret", 4096); err != nil {
+		t.Fatal(err)
+	}
+
+	accounts := opened(t, fake, 30*time.Second).Accounts
+	if _, err := accounts.Iterations(ctx, kafka.Credential{User: "nobody", Mechanism: "SCRAM-SHA-512"}); err != nil {
+		t.Fatal(err)
+	}
+	if err := accounts.DeleteCredential(ctx, credential); err != nil {
+		t.Fatal(err)
+	}
+
+	if iterations, err := accounts.Iterations(ctx, credential); iterations != 0 || err != nil {
+		t.Errorf("got %d iterations, %v", iterations, err)
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -33,12 +34,21 @@ func connect(t *testing.T, fake *kafkatest.Fake, timeout time.Duration) *kafka.C
 	t.Helper()
 	client, err := kafka.New(conn.Config{
 		Servers: strings.Split(fake.Bootstrap(), ","), ClientID: "test", Version: "1.0.0", RequestTimeout: timeout,
+		Dial: fake.Dial,
 	}, kafka.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(client.Close)
 	return client
+}
+
+// inVirtualTime runs a test on a cluster in memory. The clock jumps ahead whenever all goroutines wait, so timeouts
+// cost nothing and do not depend on the machine. Callers must not queue for a mutex, which would stop the clock.
+func inVirtualTime(t *testing.T, options kafkatest.FakeOptions, test func(*testing.T, *kafkatest.Fake)) {
+	t.Helper()
+	options.InMemory = true
+	synctest.Test(t, func(t *testing.T) { test(t, kafkatest.StartFake(t, options)) })
 }
 
 // deadline returns a context with a timeout for one call.

@@ -22,9 +22,7 @@ func TestOffsets_AreConsistentDuringDeletion(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	fake.CreateTopic(t, "t", 1, nil)
 	ctx := deadline(t, 30*time.Second)
-	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "t", 100, kafkatest.Every(time.Hour, 20)); err != nil {
-		t.Fatal(err)
-	}
+	fake.WriteAged(t, "t", 1, kafkatest.Every(time.Hour, 20))
 
 	start := int64(0)
 	fake.Cluster.ControlKey(int16(kmsg.ListOffsets), func(kmsg.Request) (kmsg.Response, error, bool) {
@@ -43,27 +41,26 @@ func TestOffsets_AreConsistentDuringDeletion(t *testing.T) {
 
 func TestOffsets_UnresponsiveLeaderHidesOnlyItsTopics(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	for leader, topic := range []string{"silent", "t"} {
-		fake.CreateTopic(t, topic, 1, nil)
-		if err := fake.Cluster.MoveTopicPartition(topic, 0, int32(leader)); err != nil {
-			t.Fatal(err)
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		for leader, topic := range []string{"silent", "t"} {
+			fake.CreateTopic(t, topic, 1, nil)
+			if err := fake.Cluster.MoveTopicPartition(topic, 0, int32(leader)); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
 
-	ctx := deadline(t, 30*time.Second)
-	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "t", 100, kafkatest.Every(time.Hour, 2)); err != nil {
-		t.Fatal(err)
-	}
+		ctx := deadline(t, 30*time.Second)
+		fake.WriteAged(t, "t", 1, kafkatest.Every(time.Hour, 2))
 
-	fake.Cluster.ControlKey(int16(kmsg.ListOffsets), func(kmsg.Request) (kmsg.Response, error, bool) {
-		fake.Cluster.KeepControl()
-		return nil, nil, fake.Cluster.CurrentNode() == 0
+		fake.Cluster.ControlKey(int16(kmsg.ListOffsets), func(kmsg.Request) (kmsg.Response, error, bool) {
+			fake.Cluster.KeepControl()
+			return nil, nil, fake.Cluster.CurrentNode() == 0
+		})
+		if got := connect(t, fake, 6*time.Second).Usage.Logs(ctx); got["silent"][0].Failure == nil ||
+			got["t"][0].End != 2 {
+			t.Errorf("%+v", got)
+		}
 	})
-	if got := connect(t, fake, 6*time.Second).Usage.Logs(ctx); got["silent"][0].Failure == nil ||
-		got["t"][0].End != 2 {
-		t.Errorf("%+v", got)
-	}
 }
 
 // Like a broker whose queue for remote reads is full, the fake rejects large searches, and also the first small one.
@@ -76,9 +73,7 @@ func TestOffsets_TieredSearchesFitIntoTheBrokersQueue(t *testing.T) {
 	for i := range topics {
 		name := fmt.Sprint("t", i)
 		fake.CreateTopic(t, name, 1, map[string]string{"remote.storage.enable": "true"})
-		if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), name, 100, kafkatest.Every(time.Hour, 30)); err != nil {
-			t.Fatal(err)
-		}
+		fake.WriteAged(t, name, 1, kafkatest.Every(time.Hour, 30))
 	}
 
 	isFirst := true
@@ -118,10 +113,7 @@ func TestOffsets_AreMissingIfAnyRequestFails(t *testing.T) {
 		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 		fake.CreateTopic(t, "t", 1, nil)
 		ctx := deadline(t, 30*time.Second)
-		if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "t", 100,
-			[]time.Duration{5 * 24 * time.Hour}); err != nil {
-			t.Fatal(err)
-		}
+		fake.WriteAged(t, "t", 1, []time.Duration{5 * 24 * time.Hour})
 
 		client := connect(t, fake, 30*time.Second)
 		fake.Fail(t, kafkatest.Fault{Request: "ListOffsets", Code: "UNKNOWN_SERVER_ERROR", Skip: skipped, Times: 1})
@@ -161,16 +153,16 @@ func TestOffsets_AreNotReadWithoutTheDisks(t *testing.T) {
 // Each search takes a third of the timeout, so the time for the days ends after three of six.
 func TestOffsets_SlowLeaderStillGivesTheWeek(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	fake.CreateTopic(t, "t", 1, nil)
-	ctx := deadline(t, time.Minute)
-	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "t", 100, kafkatest.Every(time.Hour, 200)); err != nil {
-		t.Fatal(err)
-	}
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "t", 1, nil)
+		ctx := deadline(t, time.Minute)
+		fake.WriteAged(t, "t", 1, kafkatest.Every(time.Hour, 200))
+		time.Sleep(time.Second) // so that no record is exactly a week old
 
-	searches := fake.Disturb(t, kafkatest.Disturbance{Searches: true, How: kafkatest.Stall, By: time.Second})
-	got := connect(t, fake, 3*time.Second).Usage.Logs(ctx)["t"][0]
-	if n := searches(); n != 6 || got.Days != nil || got.End-got.Recent != 7*24 {
-		t.Errorf("%d searches have found %+v", n, got)
-	}
+		searches := fake.Disturb(t, kafkatest.Disturbance{Searches: true, How: kafkatest.Stall, By: time.Second})
+		got := connect(t, fake, 3*time.Second).Usage.Logs(ctx)["t"][0]
+		if n := searches(); n != 6 || got.Days != nil || got.End-got.Recent != 7*24 {
+			t.Errorf("%d searches have found %+v", n, got)
+		}
+	})
 }

@@ -20,11 +20,16 @@ import (
 func movable(t *testing.T) (*kafkatest.Fake, *kafkatest.FakeReassignments) {
 	t.Helper()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	return fake, placeTopic(t, fake)
+}
+
+func placeTopic(t *testing.T, fake *kafkatest.Fake) *kafkatest.FakeReassignments {
+	t.Helper()
 	fake.CreateTopic(t, "t", 2, nil)
 	reassignments := fake.Reassignments(t)
 	reassignments.Place("t", 0, 0)
 	reassignments.Place("t", 1, 1)
-	return fake, reassignments
+	return reassignments
 }
 
 // replicas returns the assignment of the topic that [movable] created.
@@ -127,14 +132,15 @@ func TestSetReplicationFactor_ReportsUnfinishedReassignment(t *testing.T) {
 			reassignments.OnBegin(func() { go reassignments.Cancel() })
 		},
 	} {
-		fake, reassignments := movable(t)
-		prepare(reassignments)
-		err := connect(t, fake, 2*time.Second).Replicas.SetReplicationFactor(deadline(t, 3*time.Second), "t", 2,
-			anywhere)
-		var unfinished *kafka.UnfinishedError
-		if !errors.As(err, &unfinished) || (len(unfinished.Reassignments) > 0) != (name == "deadline") {
-			t.Errorf("%s: %v", name, err)
-		}
+		inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+			prepare(placeTopic(t, fake))
+			err := connect(t, fake, 2*time.Second).Replicas.SetReplicationFactor(deadline(t, 3*time.Second), "t", 2,
+				anywhere)
+			var unfinished *kafka.UnfinishedError
+			if !errors.As(err, &unfinished) || (len(unfinished.Reassignments) > 0) != (name == "deadline") {
+				t.Errorf("%s: %v", name, err)
+			}
+		})
 	}
 }
 

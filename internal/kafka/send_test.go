@@ -128,18 +128,19 @@ func TestClient_SkipsHangingBootstrapServers(t *testing.T) {
 func TestClient_FailsOverFromUnresponsiveBroker(t *testing.T) {
 	t.Parallel()
 	const timeout = 6 * time.Second
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	client := opened(t, fake, timeout)
-	for _, write := range allWrites(deadline(t, time.Minute), client) {
-		remove := fake.Disturb(t, kafkatest.Disturbance{
-			Request: write.request, Writes: true, How: kafkatest.Delay, By: 10 * time.Second, Times: 1,
-		})
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		client := opened(t, fake, timeout)
+		for _, write := range allWrites(deadline(t, time.Minute), client) {
+			remove := fake.Disturb(t, kafkatest.Disturbance{
+				Request: write.request, Writes: true, How: kafkatest.Delay, By: 10 * time.Second, Times: 1,
+			})
 
-		err := write.call()
-		if failure(err) != nil || remove() != 1 {
-			t.Errorf("%s: %v", write.request, err)
+			err := write.call()
+			if failure(err) != nil || remove() != 1 {
+				t.Errorf("%s: %v", write.request, err)
+			}
 		}
-	}
+	})
 }
 
 // write is one kind of write.

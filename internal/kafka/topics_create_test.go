@@ -16,14 +16,15 @@ import (
 // request timeout.
 func TestCreate_FindsItsTopicAfterALongOutage(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	client := opened(t, fake, time.Second)
-	fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", Writes: true, How: kafkatest.CutAfter})
-	fake.Disturb(t, kafkatest.Disturbance{Request: "Metadata", How: kafkatest.CutBefore, Times: 15})
-	topic, err := client.Topics.Create(deadline(t, time.Minute), asked("t"))
-	if !errors.Is(err, kafka.ErrCreatorUnknown) || topic.ID == "" {
-		t.Errorf("%+v: %v", topic, err)
-	}
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		client := opened(t, fake, time.Second)
+		fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", Writes: true, How: kafkatest.CutAfter})
+		fake.Disturb(t, kafkatest.Disturbance{Request: "Metadata", How: kafkatest.CutBefore, Times: 15})
+		topic, err := client.Topics.Create(deadline(t, time.Minute), asked("t"))
+		if !errors.Is(err, kafka.ErrCreatorUnknown) || topic.ID == "" {
+			t.Errorf("%+v: %v", topic, err)
+		}
+	})
 }
 
 func TestBrokerWith_AsksEachBrokerOnce(t *testing.T) {

@@ -104,15 +104,16 @@ func TestCreate_SucceedsAfterLostResponse(t *testing.T) {
 		"the response exceeds the timeout":         {How: kafkatest.Delay, By: 3 * time.Second, Times: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-			client := opened(t, fake, 2*time.Second)
-			d.Request, d.Writes = "CreateTopics", true
-			remove := fake.Disturb(t, d)
-			topic, err := client.Topics.Create(deadline(t, 30*time.Second), asked("t"))
-			if struck := remove(); failure(err) != nil || topic.Partitions != 3 || topic.ID == "" ||
-				topic.Overrides()["retention.ms"] != "60000" || struck == 0 {
-				t.Errorf("struck %d times: %+v, %v", struck, topic, err)
-			}
+			inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+				client := opened(t, fake, 2*time.Second)
+				d.Request, d.Writes = "CreateTopics", true
+				remove := fake.Disturb(t, d)
+				topic, err := client.Topics.Create(deadline(t, 30*time.Second), asked("t"))
+				if struck := remove(); failure(err) != nil || topic.Partitions != 3 || topic.ID == "" ||
+					topic.Overrides()["retention.ms"] != "60000" || struck == 0 {
+					t.Errorf("struck %d times: %+v, %v", struck, topic, err)
+				}
+			})
 		})
 	}
 }
@@ -122,25 +123,26 @@ func TestCreate_SucceedsAfterLostResponse(t *testing.T) {
 func TestCreate_ClaimsAnExistingTopicOnlyAfterAnElection(t *testing.T) {
 	t.Parallel()
 	for _, elections := range []int32{0, 1} {
-		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-		var epoch int32
-		fake.SetControllerEpoch(func() int32 {
-			epoch += elections
-			return epoch
-		})
+		inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+			var epoch int32
+			fake.SetControllerEpoch(func() int32 {
+				epoch += elections
+				return epoch
+			})
 
-		client := opened(t, fake, 10*time.Second)
-		fake.CreateTopic(t, "t", 3, map[string]string{"retention.ms": "60000"})
-		fake.Disturb(t, kafkatest.Disturbance{
-			Request: "CreateTopics", Writes: true, How: kafkatest.Delay, By: 300 * time.Millisecond, Times: 1,
-		})
+			client := opened(t, fake, 10*time.Second)
+			fake.CreateTopic(t, "t", 3, map[string]string{"retention.ms": "60000"})
+			fake.Disturb(t, kafkatest.Disturbance{
+				Request: "CreateTopics", Writes: true, How: kafkatest.Delay, By: 300 * time.Millisecond, Times: 1,
+			})
 
-		topic, err := client.Topics.Create(deadline(t, 30*time.Second), asked("t"))
-		isClaimed := errors.Is(err, kafka.ErrCreatorUnknown) && topic.ID != ""
-		isRejected := kafka.IsTopicExists(err) && topic.Name == ""
-		if elections == 0 && !isRejected || elections > 0 && !isClaimed {
-			t.Errorf("after %d elections: %+v, %v", elections, topic, err)
-		}
+			topic, err := client.Topics.Create(deadline(t, 30*time.Second), asked("t"))
+			isClaimed := errors.Is(err, kafka.ErrCreatorUnknown) && topic.ID != ""
+			isRejected := kafka.IsTopicExists(err) && topic.Name == ""
+			if elections == 0 && !isRejected || elections > 0 && !isClaimed {
+				t.Errorf("after %d elections: %+v, %v", elections, topic, err)
+			}
+		})
 	}
 }
 
@@ -206,17 +208,18 @@ func TestCreate_ReturnsTopicWhenInterrupted(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-			client := opened(t, fake, 3*time.Second)
-			fake.Disturb(t, d)
-			ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
-			defer cancel()
+			inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+				client := opened(t, fake, 3*time.Second)
+				fake.Disturb(t, d)
+				ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
+				defer cancel()
 
-			topic, err := client.Topics.Create(ctx, asked("t"))
-			var invisible *kafka.NotVisibleError
-			if topic.Name != "t" || topic.ID == "" || failure(err) != nil && !errors.As(err, &invisible) {
-				t.Errorf("%+v, %v", topic, err)
-			}
+				topic, err := client.Topics.Create(ctx, asked("t"))
+				var invisible *kafka.NotVisibleError
+				if topic.Name != "t" || topic.ID == "" || failure(err) != nil && !errors.As(err, &invisible) {
+					t.Errorf("%+v, %v", topic, err)
+				}
+			})
 		})
 	}
 }
@@ -224,35 +227,36 @@ func TestCreate_ReturnsTopicWhenInterrupted(t *testing.T) {
 // The error names the setting and the requested and actual values.
 func TestWrites_FailIfValueIsNotStored(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	fake.CreateTopic(t, "t", 1, map[string]string{"retention.ms": "1"})
-	client := opened(t, fake, time.Second)
-	ctx := deadline(t, 30*time.Second)
-	fake.DiscardSettings("t")
-	fake.DiscardSettings("new")
-	for _, c := range []struct {
-		write func() error
-		want  string
-	}{
-		{func() error {
-			return client.Topics.Change(ctx, "t", set("retention.ms", "2"))
-		}, `topic "t": retention.ms is "1", but should be "2"`},
-		{func() error {
-			return client.Topics.Change(ctx, "t", topicconfig.Alteration{Remove: []string{"retention.ms"}})
-		}, `topic "t": retention.ms is "1", but should be not set`},
-		{func() error {
-			topic, err := client.Topics.Create(ctx, asked("new"))
-			if topic.ID == "" {
-				t.Error("the new topic did not come back with the error")
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "t", 1, map[string]string{"retention.ms": "1"})
+		client := opened(t, fake, time.Second)
+		ctx := deadline(t, 30*time.Second)
+		fake.DiscardSettings("t")
+		fake.DiscardSettings("new")
+		for _, c := range []struct {
+			write func() error
+			want  string
+		}{
+			{func() error {
+				return client.Topics.Change(ctx, "t", set("retention.ms", "2"))
+			}, `topic "t": retention.ms is "1", but should be "2"`},
+			{func() error {
+				return client.Topics.Change(ctx, "t", topicconfig.Alteration{Remove: []string{"retention.ms"}})
+			}, `topic "t": retention.ms is "1", but should be not set`},
+			{func() error {
+				topic, err := client.Topics.Create(ctx, asked("new"))
+				if topic.ID == "" {
+					t.Error("the new topic did not come back with the error")
+				}
+				return err
+			}, `topic "new": retention.ms is "604800000", but should be "60000"`},
+		} {
+			var lost *kafka.NotStoredError
+			if err := c.write(); !errors.As(err, &lost) || err.Error() != c.want {
+				t.Errorf("%v, want %s", err, c.want)
 			}
-			return err
-		}, `topic "new": retention.ms is "604800000", but should be "60000"`},
-	} {
-		var lost *kafka.NotStoredError
-		if err := c.write(); !errors.As(err, &lost) || err.Error() != c.want {
-			t.Errorf("%v, want %s", err, c.want)
 		}
-	}
+	})
 }
 
 func TestChange_WaitsForLaggingBroker(t *testing.T) {
@@ -290,21 +294,22 @@ func TestReread_WaitsForLaggingBroker(t *testing.T) {
 // has the requested number.
 func TestSetPartitions_SucceedsAfterLostResponse(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	fake.CreateTopic(t, "t", 3, nil) // the result of the unacknowledged request
-	client := opened(t, fake, 2*time.Second)
-	fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Topic: "t", Code: "INVALID_PARTITIONS"})
-	// Brokers learn of the new partitions later.
-	fake.Fail(t, kafkatest.Fault{Request: "Metadata", Topic: "t", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2})
-	if err := client.Topics.SetPartitions(deadline(t, 20*time.Second), "t", 3); err != nil {
-		t.Error(err)
-	}
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "t", 3, nil) // the result of the unacknowledged request
+		client := opened(t, fake, 2*time.Second)
+		fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Topic: "t", Code: "INVALID_PARTITIONS"})
+		// Brokers learn of the new partitions later.
+		fake.Fail(t, kafkatest.Fault{Request: "Metadata", Topic: "t", Code: "UNKNOWN_TOPIC_OR_PARTITION", Times: 2})
+		if err := client.Topics.SetPartitions(deadline(t, 20*time.Second), "t", 3); err != nil {
+			t.Error(err)
+		}
 
-	var response *kafka.Error
-	err := client.Topics.SetPartitions(deadline(t, 20*time.Second), "t", 4)
-	if !errors.As(err, &response) || response.Code != "INVALID_PARTITIONS" {
-		t.Errorf("want an error while the target is not reached: %v", err)
-	}
+		var response *kafka.Error
+		err := client.Topics.SetPartitions(deadline(t, 20*time.Second), "t", 4)
+		if !errors.As(err, &response) || response.Code != "INVALID_PARTITIONS" {
+			t.Errorf("want an error while the target is not reached: %v", err)
+		}
+	})
 }
 
 // Only credentials that can modify nothing are read-only. They never send CreateTopics, not even validate-only.
@@ -344,21 +349,22 @@ func TestSnapshot_DefaultsSkipUnresponsiveBroker(t *testing.T) {
 	t.Parallel()
 	onCluster := kafkatest.Permission{Operation: "DescribeConfigs"}
 	authorized := append(kafkatest.PermissionsOn("*", "Describe", "DescribeConfigs"), onCluster)
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Permissions: authorized})
-	fake.CreateTopic(t, "t", 1, nil)
-	remove := fake.Disturb(t, kafkatest.Disturbance{
-		Request: "DescribeConfigs", Topic: "0", How: kafkatest.Delay, By: time.Minute,
+	inVirtualTime(t, kafkatest.FakeOptions{Permissions: authorized}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "t", 1, nil)
+		remove := fake.Disturb(t, kafkatest.Disturbance{
+			Request: "DescribeConfigs", Topic: "0", How: kafkatest.Delay, By: time.Minute,
+		})
+
+		snapshot, err := connect(t, fake, 6*time.Second).Cluster.Snapshot(deadline(t, 20*time.Second))
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		// The client library tries once a second, and would do so six times before the request timeout.
+		if attempts := remove(); attempts == 0 || attempts > 3 || len(snapshot.Defaults.Settings) == 0 {
+			t.Errorf("after %d attempts: %v", attempts, snapshot.Defaults)
+		}
 	})
-
-	snapshot, err := connect(t, fake, 6*time.Second).Cluster.Snapshot(deadline(t, 20*time.Second))
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	// The client library tries once a second, and would do so six times before the request timeout.
-	if attempts := remove(); attempts == 0 || attempts > 3 || len(snapshot.Defaults.Settings) == 0 {
-		t.Errorf("after %d attempts: %v", attempts, snapshot.Defaults)
-	}
 }
 
 // Unknown topics are the exception, because the controller never lags.
@@ -367,16 +373,17 @@ func TestWrites_RetryRetriableErrors(t *testing.T) {
 	for _, code := range []string{
 		"NOT_CONTROLLER", "REQUEST_TIMED_OUT", "THROTTLING_QUOTA_EXCEEDED", "COORDINATOR_LOAD_IN_PROGRESS",
 	} {
-		fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-		client := opened(t, fake, 10*time.Second)
-		for _, write := range allWrites(deadline(t, time.Minute), client) {
-			remove := fake.Fail(t, kafkatest.Fault{
-				Request: write.request, Code: code, Writes: write.request != "DeleteTopics", Times: 2,
-			})
-			if err := write.call(); failure(err) != nil || remove() != 2 {
-				t.Errorf("%s after %s: %v", write.request, code, err)
+		inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+			client := opened(t, fake, 10*time.Second)
+			for _, write := range allWrites(deadline(t, time.Minute), client) {
+				remove := fake.Fail(t, kafkatest.Fault{
+					Request: write.request, Code: code, Writes: write.request != "DeleteTopics", Times: 2,
+				})
+				if err := write.call(); failure(err) != nil || remove() != 2 {
+					t.Errorf("%s after %s: %v", write.request, code, err)
+				}
 			}
-		}
+		})
 	}
 }
 
@@ -407,30 +414,31 @@ func TestCreate_WaitsForRestartingBroker(t *testing.T) {
 // are up, the rejection stands.
 func TestValidate_TolerateRestartingBroker(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	fake.CreateTopic(t, "there", 2, nil)
-	client := opened(t, fake, 10*time.Second)
-	ctx := deadline(t, 30*time.Second)
-	remove := fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "INVALID_REPLICATION_FACTOR"})
-	if err := client.Topics.ValidateCreate(ctx, asked("t")); err == nil || remove() < 2 {
-		t.Errorf("with all brokers there: %v", err)
-	}
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "there", 2, nil)
+		client := opened(t, fake, 10*time.Second)
+		ctx := deadline(t, 30*time.Second)
+		remove := fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "INVALID_REPLICATION_FACTOR"})
+		if err := client.Topics.ValidateCreate(ctx, asked("t")); err == nil || remove() < 2 {
+			t.Errorf("with all brokers there: %v", err)
+		}
 
-	remove = fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Code: "INVALID_REPLICATION_FACTOR"})
-	fake.Leave(t, 1)
-	four := asked("u")
-	four.ReplicationFactor = 4
-	byDefault := asked("v")
-	byDefault.ReplicationFactor = -1
-	err := errors.Join(client.Topics.ValidateCreate(ctx, asked("t")), client.Topics.ValidateCreate(ctx, byDefault),
-		client.Topics.ValidatePartitions(ctx, "there", 5))
-	if err != nil || remove() != 1 {
-		t.Errorf("with one of three away: %v", err)
-	}
+		remove = fake.Fail(t, kafkatest.Fault{Request: "CreatePartitions", Code: "INVALID_REPLICATION_FACTOR"})
+		fake.Leave(t, 1)
+		four := asked("u")
+		four.ReplicationFactor = 4
+		byDefault := asked("v")
+		byDefault.ReplicationFactor = -1
+		err := errors.Join(client.Topics.ValidateCreate(ctx, asked("t")), client.Topics.ValidateCreate(ctx, byDefault),
+			client.Topics.ValidatePartitions(ctx, "there", 5))
+		if err != nil || remove() != 1 {
+			t.Errorf("with one of three away: %v", err)
+		}
 
-	if err := client.Topics.ValidateCreate(ctx, four); err == nil {
-		t.Error("a replication factor above the cluster's size was accepted")
-	}
+		if err := client.Topics.ValidateCreate(ctx, four); err == nil {
+			t.Error("a replication factor above the cluster's size was accepted")
+		}
+	})
 }
 
 // failure ignores that a creation was not confirmed, which is expected after a lost response.

@@ -12,11 +12,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 )
 
 // A broker can also complete the handshake and ignore only the requests, as one with SASL and stuck handlers does.
+// The callers queue for a mutex, so this test takes real time.
 func TestClient_WaitsOnceForASilentBroker(t *testing.T) {
 	t.Parallel()
 	for _, requests := range [][]string{{""}, {"Metadata", "DescribeConfigs", "DescribeLogDirs", "ListOffsets"}} {
@@ -51,136 +53,175 @@ func TestClient_WaitsOnceForASilentBroker(t *testing.T) {
 	}
 }
 
+// The default timeout allows a broker 7.5 seconds for each response.
+func TestClient_TellsASlowBrokerFromASilentOne(t *testing.T) {
+	t.Parallel()
+	for delay, want := range map[time.Duration][]int64{7 * time.Second: nil, 8 * time.Second: {0}} {
+		inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+			fake.CreateTopic(t, "old", 6, nil)
+			servers := strings.Split(fake.Bootstrap(), ",")
+			client, ctx := over(t, conn.DefaultRequestTimeout, fake.Dial, servers[1]), deadline(t, time.Hour)
+			if _, err := client.Cluster.Snapshot(ctx); err != nil {
+				t.Fatal(err)
+			}
+
+			fake.Disturb(t, kafkatest.Disturbance{Broker: servers[0], How: kafkatest.Stall, By: delay})
+			if disks, err := client.Usage.Disks(ctx); err != nil || !slices.Equal(disks.Unresponsive, want) {
+				t.Errorf("after %v, %v are unresponsive: %v", delay, disks.Unresponsive, err)
+			}
+		})
+	}
+}
+
+// There is no other broker to turn to, so the slow response counts.
+func TestClient_WaitsForTheLastBroker(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{Brokers: 1}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "old", 1, nil)
+		client := opened(t, fake, conn.DefaultRequestTimeout)
+		fake.Disturb(t, kafkatest.Disturbance{Request: "DescribeLogDirs", How: kafkatest.Stall, By: 9 * time.Second})
+
+		if disks, err := client.Usage.Disks(deadline(t, time.Hour)); err != nil || len(disks.Dirs) != 1 {
+			t.Errorf("%+v, %v", disks, err)
+		}
+	})
+}
+
 // Only the controller can create a topic here, so it gets another chance after it has been silent.
 func TestClient_ReturnsToASilentBrokerThatItNeeds(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	fake.CreateTopic(t, "old", 1, nil)
-	client, ctx := opened(t, fake, 8*time.Second), deadline(t, time.Minute)
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "old", 1, nil)
+		client, ctx := opened(t, fake, 8*time.Second), deadline(t, time.Minute)
 
-	repair := fake.Disturb(t, kafkatest.Disturbance{
-		Broker: strings.Split(fake.Bootstrap(), ",")[2], How: kafkatest.Ignore,
+		repair := fake.Disturb(t, kafkatest.Disturbance{
+			Broker: strings.Split(fake.Bootstrap(), ",")[2], How: kafkatest.Ignore,
+		})
+		if disks, err := client.Usage.Disks(ctx); err != nil || !slices.Equal(disks.Unresponsive, []int64{2}) {
+			t.Fatal(disks.Unresponsive, err)
+		}
+
+		repair()
+		if _, err := client.Topics.Create(ctx, asked("t")); failure(err) != nil || !fake.Has("t") {
+			t.Error(err)
+		}
 	})
-	if disks, err := client.Usage.Disks(ctx); err != nil || !slices.Equal(disks.Unresponsive, []int64{2}) {
-		t.Fatal(disks.Unresponsive, err)
-	}
-
-	repair()
-	if _, err := client.Topics.Create(ctx, asked("t")); failure(err) != nil || !fake.Has("t") {
-		t.Error(err)
-	}
 }
 
 // The client library gives the first bootstrap server's ID to the one that replaces it.
 func TestClient_SilentBootstrapServerHidesNoOtherBroker(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	fake.CreateTopic(t, "old", 6, nil)
-	first, _, _ := strings.Cut(fake.Bootstrap(), ",")
-	fake.Disturb(t, kafkatest.Disturbance{Broker: first, How: kafkatest.Ignore})
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "old", 6, nil)
+		first, _, _ := strings.Cut(fake.Bootstrap(), ",")
+		fake.Disturb(t, kafkatest.Disturbance{Broker: first, How: kafkatest.Ignore})
 
-	disks, err := connect(t, fake, 8*time.Second).Usage.Disks(deadline(t, time.Minute))
-	if err != nil || !slices.Equal(disks.Unresponsive, []int64{0}) {
-		t.Error(disks.Unresponsive, err)
-	}
+		disks, err := connect(t, fake, 8*time.Second).Usage.Disks(deadline(t, time.Minute))
+		if err != nil || !slices.Equal(disks.Unresponsive, []int64{0}) {
+			t.Error(disks.Unresponsive, err)
+		}
+	})
 }
 
 // The quota request waits behind a search on each connection, for longer than the client's patience.
 func TestClient_BrokerThatSearchesIsNotSilent(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	fake.CreateTopic(t, "t", 3, nil)
-	ctx := deadline(t, time.Minute)
-	for id := range int32(3) {
-		if err := fake.Cluster.MoveTopicPartition("t", id, id); err != nil {
-			t.Fatal(err)
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "t", 3, nil)
+		ctx := deadline(t, time.Minute)
+		for id := range int32(3) {
+			if err := fake.Cluster.MoveTopicPartition("t", id, id); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
-	if err := kafkatest.WriteAgedTo(ctx, fake.Bootstrap(), "t", 3, 100, kafkatest.Every(time.Hour, 3)); err != nil {
-		t.Fatal(err)
-	}
+		fake.WriteAged(t, "t", 3, kafkatest.Every(time.Hour, 3))
 
-	client := opened(t, fake, 9*time.Second)
-	fake.Disturb(t, kafkatest.Disturbance{Searches: true, How: kafkatest.Stall, By: 3 * time.Second, Times: 3})
-	measured := make(chan measurement.Logs, 1)
-	go func() { measured <- client.Usage.Logs(ctx) }()
-	for len(measured) == 0 {
-		if err := client.Cluster.Lookup(ctx, "t"); err != nil {
-			t.Fatal(err)
+		client := opened(t, fake, 9*time.Second)
+		fake.Disturb(t, kafkatest.Disturbance{Searches: true, How: kafkatest.Stall, By: 3 * time.Second, Times: 3})
+		measured := make(chan measurement.Logs, 1)
+		go func() { measured <- client.Usage.Logs(ctx) }()
+		for len(measured) == 0 {
+			if err := client.Cluster.Lookup(ctx, "t"); err != nil {
+				t.Fatal(err)
+			}
 		}
-	}
 
-	for id, p := range (<-measured)["t"] {
-		if p.Failure != nil {
-			t.Errorf("partition %d: %v", id, p.Failure)
+		for id, p := range (<-measured)["t"] {
+			if p.Failure != nil {
+				t.Errorf("partition %d: %v", id, p.Failure)
+			}
 		}
-	}
+	})
 }
 
 // Before a request to all brokers, the client library draws one for the metadata, and gives up after a few dead ones.
 // One dead broker of three rarely causes that, so here most are dead.
 func TestClient_CrashedBrokersHideNoOtherDisk(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Brokers: 20})
-	servers := strings.Split(fake.Bootstrap(), ",")
-	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 30})
+	inVirtualTime(t, kafkatest.FakeOptions{Brokers: 20}, func(t *testing.T, fake *kafkatest.Fake) {
+		servers := strings.Split(fake.Bootstrap(), ",")
+		fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 30})
 
-	var hasCrashed atomic.Bool
-	client := over(t, 30*time.Second, func(ctx context.Context, network, address string) (net.Conn, error) {
-		if hasCrashed.Load() && !slices.Contains(servers[:2], address) {
-			return nil, connectionRefused
+		var hasCrashed atomic.Bool
+		client := over(t, 30*time.Second, func(ctx context.Context, network, address string) (net.Conn, error) {
+			if hasCrashed.Load() && !slices.Contains(servers[:2], address) {
+				return nil, connectionRefused
+			}
+			return fake.Dial(ctx, network, address)
+		}, servers[0])
+
+		ctx := deadline(t, time.Minute)
+		if _, err := client.Cluster.Snapshot(ctx); err != nil {
+			t.Fatal(err)
 		}
-		return (&net.Dialer{}).DialContext(ctx, network, address)
-	}, servers[0])
+		hasCrashed.Store(true)
 
-	ctx := deadline(t, time.Minute)
-	if _, err := client.Cluster.Snapshot(ctx); err != nil {
-		t.Fatal(err)
-	}
-	hasCrashed.Store(true)
-
-	for range 8 {
-		disks, err := client.Usage.FreshDisks()(ctx)
-		if err != nil || disks.Brokers[0].TotalBytes == 0 || disks.Brokers[1].TotalBytes == 0 {
-			t.Fatalf("%v, %v", disks.Brokers, err)
+		for range 8 {
+			disks, err := client.Usage.FreshDisks()(ctx)
+			if err != nil || disks.Brokers[0].TotalBytes == 0 || disks.Brokers[1].TotalBytes == 0 {
+				t.Fatalf("%v, %v", disks.Brokers, err)
+			}
 		}
-	}
+	})
 }
 
 // The client library does not repeat a request whose connection is refused.
 func TestClient_RepeatsAReadAfterARefusedConnection(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Brokers: 1})
-	fake.CreateTopic(t, "t", 1, nil)
+	inVirtualTime(t, kafkatest.FakeOptions{Brokers: 1}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "t", 1, nil)
 
-	var refusals atomic.Int32
-	client := over(t, 30*time.Second, func(ctx context.Context, network, address string) (net.Conn, error) {
-		if refusals.Add(-1) >= 0 {
-			return nil, connectionRefused
+		var refusals atomic.Int32
+		client := over(t, 30*time.Second, func(ctx context.Context, network, address string) (net.Conn, error) {
+			if refusals.Add(-1) >= 0 {
+				return nil, connectionRefused
+			}
+			return fake.Dial(ctx, network, address)
+		}, fake.Bootstrap())
+
+		ctx := deadline(t, time.Minute)
+		if _, err := client.Usage.Disks(ctx); err != nil {
+			t.Fatal(err)
 		}
-		return (&net.Dialer{}).DialContext(ctx, network, address)
-	}, fake.Bootstrap())
 
-	ctx := deadline(t, time.Minute)
-	if _, err := client.Usage.Disks(ctx); err != nil {
-		t.Fatal(err)
-	}
-
-	refusals.Store(2)
-	fake.Disturb(t, kafkatest.Disturbance{Request: "ListOffsets", How: kafkatest.CutBefore, Times: 1})
-	if err := client.Usage.Logs(ctx)["t"][0].Failure; err != nil {
-		t.Error(err)
-	}
+		refusals.Store(2)
+		fake.Disturb(t, kafkatest.Disturbance{Request: "ListOffsets", How: kafkatest.CutBefore, Times: 1})
+		if err := client.Usage.Logs(ctx)["t"][0].Failure; err != nil {
+			t.Error(err)
+		}
+	})
 }
 
 // A broker forwards CreateTopics to the active controller, and does not respond until that does.
 func TestClient_FrozenControllerLeavesTheBrokersDefaults(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Config: map[string]string{"log.retention.ms": "1234"}})
-	fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", How: kafkatest.Ignore})
+	inVirtualTime(t, kafkatest.FakeOptions{Config: map[string]string{"log.retention.ms": "1234"}},
+		func(t *testing.T, fake *kafkatest.Fake) {
+			fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", How: kafkatest.Ignore})
 
-	snapshot, err := connect(t, fake, 4*time.Second).Cluster.Snapshot(deadline(t, time.Minute))
-	if err != nil || snapshot.Defaults.Settings["retention.ms"] != "1234" {
-		t.Errorf("%+v, %v", snapshot, err)
-	}
+			snapshot, err := connect(t, fake, 4*time.Second).Cluster.Snapshot(deadline(t, time.Minute))
+			if err != nil || snapshot.Defaults.Settings["retention.ms"] != "1234" {
+				t.Errorf("%+v, %v", snapshot, err)
+			}
+		})
 }

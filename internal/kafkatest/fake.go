@@ -8,6 +8,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"net"
 	"slices"
 	"strings"
 	"sync"
@@ -49,6 +50,8 @@ type FakeOptions struct {
 	Settings map[string]FakeSetting
 	// Delay simulates network latency for each response.
 	Delay time.Duration
+	// InMemory replaces TCP, so that the cluster can run in a bubble of testing/synctest. Clients need [Fake.Dial].
+	InMemory bool
 	// Options are passed to kfake.
 	Options []kfake.Opt
 }
@@ -106,6 +109,10 @@ func StartFake(tb testing.TB, options FakeOptions) *Fake {
 // NewFake starts a fake cluster; the caller closes it.
 func NewFake(options FakeOptions) (*Fake, error) {
 	wire := &wire{}
+	if options.InMemory {
+		wire.memory = &kfake.VirtualNetwork{}
+	}
+
 	opts, err := options.kfakeOptions(wire)
 	if err != nil {
 		return nil, err
@@ -147,6 +154,11 @@ func NewFake(options FakeOptions) (*Fake, error) {
 func (o FakeOptions) kfakeOptions(wire *wire) ([]kfake.Opt, error) {
 	ports := make([]int, cmp.Or(o.Brokers, 3))
 	ports[0] = o.Port
+	if o.InMemory { // that network does not assign ports
+		for i := range ports {
+			ports[i] = i + 1
+		}
+	}
 
 	opts := append([]kfake.Opt{
 		kfake.Ports(ports...), kfake.DefaultNumPartitions(1), kfake.ListenFn(withLatency(wire.listen, o.Delay)),
@@ -246,6 +258,16 @@ func (f *Fake) Close() { f.Cluster.Close() }
 // Bootstrap returns the brokers' addresses, separated by commas.
 func (f *Fake) Bootstrap() string { return strings.Join(f.Cluster.ListenAddrs(), ",") }
 
+// Dial connects to a broker.
+func (f *Fake) Dial(ctx context.Context, network, address string) (net.Conn, error) {
+	return f.wire.dial(ctx, network, address)
+}
+
+// clientOptions connect a plain client to the cluster.
+func (f *Fake) clientOptions() []kgo.Opt {
+	return []kgo.Opt{kgo.SeedBrokers(f.Cluster.ListenAddrs()...), kgo.Dialer(f.Dial)}
+}
+
 // SetControllerEpoch makes the cluster describe a metadata quorum, whose epoch the function returns for each request.
 func (f *Fake) SetControllerEpoch(epoch func() int32) {
 	f.Cluster.ControlKey(int16(kmsg.ApiVersions), func(request kmsg.Request) (kmsg.Response, error, bool) {
@@ -315,7 +337,7 @@ func (f *Fake) Overrides(name string) map[string]string {
 
 // Alter changes a topic's settings outside Terraform.
 func (f *Fake) Alter(ctx context.Context, topic string, settings map[string]string) error {
-	client, err := kgo.NewClient(kgo.SeedBrokers(f.Cluster.ListenAddrs()...))
+	client, err := kgo.NewClient(f.clientOptions()...)
 	if err != nil {
 		return err
 	}

@@ -36,29 +36,33 @@ func (l *delayedListener) Accept() (net.Conn, error) {
 		return nil, err
 	}
 
-	c := &delayedConn{Conn: conn, by: l.by, responses: make(chan delayedResponse, 100), closed: make(chan struct{})}
-	go c.send()
-	return c, nil
+	return newDelayedConn(conn, l.by), nil
 }
 
-type delayedResponse struct {
+type delayedFrame struct {
 	due  time.Time
 	data []byte
 }
 
-// delayedConn delays responses without blocking the server.
+// delayedConn delays what is written without blocking the writer.
 type delayedConn struct {
 	net.Conn
-	by        time.Duration
-	responses chan delayedResponse
-	once      sync.Once
-	closed    chan struct{}
+	by     time.Duration
+	frames chan delayedFrame
+	once   sync.Once
+	closed chan struct{}
 }
 
-// Write queues a response.
+func newDelayedConn(conn net.Conn, by time.Duration) *delayedConn {
+	c := &delayedConn{Conn: conn, by: by, frames: make(chan delayedFrame, 100), closed: make(chan struct{})}
+	go c.send()
+	return c
+}
+
+// Write queues a frame.
 func (c *delayedConn) Write(p []byte) (int, error) {
 	select {
-	case c.responses <- delayedResponse{due: time.Now().Add(c.by), data: bytes.Clone(p)}:
+	case c.frames <- delayedFrame{due: time.Now().Add(c.by), data: bytes.Clone(p)}:
 		return len(p), nil
 	case <-c.closed:
 		return 0, net.ErrClosed
@@ -68,9 +72,9 @@ func (c *delayedConn) Write(p []byte) (int, error) {
 func (c *delayedConn) send() {
 	for {
 		select {
-		case response := <-c.responses:
-			time.Sleep(time.Until(response.due))
-			if _, err := c.Conn.Write(response.data); err != nil {
+		case frame := <-c.frames:
+			time.Sleep(time.Until(frame.due))
+			if _, err := c.Conn.Write(frame.data); err != nil {
 				_ = c.Close()
 			}
 		case <-c.closed:

@@ -51,7 +51,7 @@ func (f *Fake) Reassignments(tb testing.TB) *FakeReassignments {
 	tb.Helper()
 	versions := kversion.Stable()
 	versions.SetMaxKeyVersion(int16(kmsg.Metadata), relayVersion)
-	relay, err := kgo.NewClient(kgo.SeedBrokers(f.Cluster.ListenAddrs()...), kgo.MaxVersions(versions))
+	relay, err := kgo.NewClient(append(f.clientOptions(), kgo.MaxVersions(versions))...)
 	if err != nil {
 		tb.Fatal(err)
 	}

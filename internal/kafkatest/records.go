@@ -7,6 +7,7 @@ import (
 	"context"
 	"strconv"
 	"strings"
+	"testing"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -20,10 +21,22 @@ func WriteAged(ctx context.Context, servers, topic string, size int, ages []time
 // WriteAgedTo writes backdated records to each of a topic's first partitions. A negative age dates a record ahead. Each
 // record has its own key, and its own batch because segments roll only between batches.
 func WriteAgedTo(ctx context.Context, servers, topic string, partitions, size int, ages []time.Duration) error {
-	client, err := kgo.NewClient(
-		kgo.SeedBrokers(strings.Split(servers, ",")...), kgo.RecordPartitioner(kgo.ManualPartitioner()),
+	return writeAged(ctx, []kgo.Opt{kgo.SeedBrokers(strings.Split(servers, ",")...)}, topic, partitions, size, ages)
+}
+
+// WriteAged is [WriteAgedTo] with records of 100 bytes. It also reaches a cluster in memory.
+func (f *Fake) WriteAged(tb testing.TB, topic string, partitions int, ages []time.Duration) {
+	tb.Helper()
+	if err := writeAged(tb.Context(), f.clientOptions(), topic, partitions, 100, ages); err != nil {
+		tb.Fatal(err)
+	}
+}
+
+func writeAged(ctx context.Context, cluster []kgo.Opt, topic string, partitions, size int, ages []time.Duration) error {
+	client, err := kgo.NewClient(append(cluster,
+		kgo.RecordPartitioner(kgo.ManualPartitioner()),
 		kgo.ProducerBatchCompression(kgo.NoCompression()), kgo.ProducerBatchMaxBytes(int32(size+500)),
-	)
+	)...)
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ package kafkatest
 
 import (
 	"bytes"
+	"context"
 	"encoding/binary"
 	"errors"
 	"io"
@@ -15,6 +16,7 @@ import (
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kbin"
+	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
@@ -71,7 +73,7 @@ func (f *Fake) DeliverLate(tb testing.TB) {
 	address, frame := f.wire.lastAddress, f.wire.lastFrame
 	f.wire.mu.Unlock()
 
-	conn, err := new(net.Dialer).DialContext(tb.Context(), "tcp", address)
+	conn, err := f.Dial(tb.Context(), "tcp", address)
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -88,6 +90,8 @@ func (f *Fake) DeliverLate(tb testing.TB) {
 type wire struct {
 	// complete adds the fields that Kafka returns and kfake omits.
 	complete func(address string, request kmsg.Request, response kmsg.Response) (changed bool)
+	// memory is nil for TCP.
+	memory *kfake.VirtualNetwork
 
 	mu   sync.Mutex
 	list []*disturbance
@@ -204,11 +208,28 @@ func searches(request kmsg.Request) (count int) {
 
 // listen opens an intercepting listener for the cluster.
 func (w *wire) listen(network, address string) (net.Listener, error) {
-	listener, err := net.Listen(network, address)
+	listen := net.Listen
+	if w.memory != nil {
+		listen = w.memory.Listen
+	}
+
+	listener, err := listen(network, address)
 	if err != nil {
 		return nil, err
 	}
 	return &wireListener{Listener: listener, wire: w}, nil
+}
+
+func (w *wire) dial(ctx context.Context, network, address string) (net.Conn, error) {
+	if w.memory == nil {
+		return new(net.Dialer).DialContext(ctx, network, address)
+	}
+
+	conn, err := w.memory.DialContext(ctx, network, address)
+	if err != nil {
+		return nil, err
+	}
+	return newDelayedConn(conn, 0), nil // like TCP, it accepts a request while the broker is busy
 }
 
 type wireListener struct {
@@ -224,7 +245,7 @@ func (l *wireListener) Accept() (net.Conn, error) {
 	}
 
 	return &wireConn{
-		Conn: conn, wire: l.wire, closed: make(chan struct{}),
+		Conn: conn, wire: l.wire, address: l.Addr().String(), closed: make(chan struct{}),
 		hits: map[uint32]*disturbance{}, writes: map[uint32]kmsg.Request{},
 	}, nil
 }
@@ -236,7 +257,8 @@ const maxFrame = 64 << 20
 // wireConn buffers whole requests so that it can apply faults to them or their responses.
 type wireConn struct {
 	net.Conn
-	wire *wire
+	wire    *wire
+	address string // of the broker
 
 	ahead  bytes.Buffer // read but not yet delivered
 	opaque bool
@@ -297,7 +319,7 @@ func (c *wireConn) readFrame() error {
 		return err
 	}
 
-	switch d := c.wire.faultFor(c.LocalAddr().String(), frame); {
+	switch d := c.wire.faultFor(c.address, frame); {
 	case d == nil:
 	case d.How == CutBefore:
 		return errors.Join(io.EOF, c.Close())
@@ -354,7 +376,7 @@ func (c *wireConn) Write(p []byte) (int, error) {
 	}
 
 	if write != nil {
-		if _, err := c.Conn.Write(c.wire.completed(c.LocalAddr().String(), write, p)); err != nil {
+		if _, err := c.Conn.Write(c.wire.completed(c.address, write, p)); err != nil {
 			return 0, err
 		}
 		return len(p), nil

@@ -71,10 +71,7 @@ func TestApply_ReportsRecordsThatArrivedAfterThePlan(t *testing.T) {
 			fmt.Sprint("data_loss_protection = ", test.protected)))
 		w.ApplyConfig(topic("t", 1, ""))
 		write := func() {
-			if err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), "t", 100,
-				kafkatest.Every(1, 1000)); err != nil {
-				t.Fatal(err)
-			}
+			fake.WriteAged(t, "t", 1, kafkatest.Every(1, 1000))
 		}
 
 		if !test.plannedEmpty {

@@ -4,7 +4,7 @@
 package provider_test
 
 import (
-	"context"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -52,12 +52,7 @@ func TestDiskUsage_AgreesAcrossDataSources(t *testing.T) {
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "orders", 1, map[string]string{"retention.ms": "259200000", "retention.bytes": "1073741824"})
 	fake.CreateTopic(t, "customers", 1, map[string]string{"cleanup.policy": "compact"})
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-
-	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "orders", 100, kafkatest.Every(time.Hour, 100)); err != nil {
-		t.Fatal(err)
-	}
+	fake.WriteAged(t, "orders", 1, kafkatest.Every(time.Hour, 100))
 
 	fake.SetDisks(kafkatest.FakeDisks{
 		TotalBytes: 3_000_000_000, UsedBytes: 1_000_000_000,
@@ -120,10 +115,7 @@ func TestDiskUsage_RateIsZeroAfterAllRecordsHaveExpired(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "orders", 1, nil)
-	if err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), "orders", 100,
-		kafkatest.Every(time.Hour, 9)); err != nil {
-		t.Fatal(err)
-	}
+	fake.WriteAged(t, "orders", 1, kafkatest.Every(time.Hour, 9))
 	if err := fake.Cluster.DeleteRecords("orders", 0, 9); err != nil {
 		t.Fatal(err)
 	}
@@ -143,15 +135,14 @@ func TestDiskUsage_NamesATopicThatHasStoppedDeleting(t *testing.T) {
 	fake.CreateTopic(t, "orders", 1, map[string]string{"retention.ms": "21600000", "segment.bytes": "1048576"})
 	ages := kafkatest.Every(time.Hour, 72)
 	ages[1] = -365 * 24 * time.Hour
-	if err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), "orders", 100, ages); err != nil {
-		t.Fatal(err)
-	}
+	fake.WriteAged(t, "orders", 1, ages)
 
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 3e9, UsedBytes: 3e8, Topics: map[string]int64{"orders": 3e8}})
 	w := tftest.NewWorkspace(t, providerBlock(fake.Bootstrap(), "")+usageBlocks+
 		`output "problems" { value = data.kafkastorage_disk_usage.all.problems }`)
 	got := tftest.PickJSON(w.Outputs(), "orders", "problems")
-	if !strings.HasSuffix(got["orders"], ",111942]") || !strings.Contains(got["problems"], "timestamp in the future") {
+	settlesAt112GB := regexp.MustCompile(`,1119\d\d]$`) // in MB; the records age while the test runs
+	if !settlesAt112GB.MatchString(got["orders"]) || !strings.Contains(got["problems"], "timestamp in the future") {
 		t.Error(got)
 	}
 }
@@ -161,10 +152,7 @@ func TestDocs_NightlyChecksNoticeTraffic(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "orders", 1, nil)
-	if err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), "orders", 100,
-		kafkatest.Every(time.Hour, 96)); err != nil {
-		t.Fatal(err)
-	}
+	fake.WriteAged(t, "orders", 1, kafkatest.Every(time.Hour, 96))
 
 	check := blockWith(docs("guides/storage-limit.md"), `check "`)
 	for example, code := range map[string]int{
@@ -187,10 +175,7 @@ func TestDocs_TimeLeftOpensATicketOrPages(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "orders", 1, map[string]string{"retention.ms": "-1"})
-	if err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), "orders", 100,
-		kafkatest.Every(time.Hour, 96)); err != nil {
-		t.Fatal(err)
-	}
+	fake.WriteAged(t, "orders", 1, kafkatest.Every(time.Hour, 96))
 
 	example := blockWith(docs("guides/storage-limit-reference.md"), "hours_until_limit")
 	w := tftest.NewWorkspace(t, "")
@@ -208,10 +193,7 @@ func TestDiskUsage_SearchesNoMoreThanAGrowingPlan(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "orders", 4, nil)
-	if err := kafkatest.WriteAgedTo(t.Context(), fake.Bootstrap(), "orders", 4, 100,
-		kafkatest.Every(time.Hour, 200)); err != nil {
-		t.Fatal(err)
-	}
+	fake.WriteAged(t, "orders", 4, kafkatest.Every(time.Hour, 200))
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1e12, Topics: map[string]int64{"orders": 3e8}})
 
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))

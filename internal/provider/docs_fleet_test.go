@@ -200,9 +200,7 @@ func TestDocs_FleetReportsDataLoss(t *testing.T) {
 	f := newFleet(t, fake)
 	f.shell(tftest.Success, "rm teams/payments.yaml; terraform init; ./each-team.sh terraform apply")
 	ages := kafkatest.Every(24*time.Hour, 7)
-	if err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), "orders.created", 100, ages); err != nil {
-		t.Fatal(err)
-	}
+	fake.WriteAged(t, "orders.created", 1, ages)
 
 	f.edit("orders", func(orders string) string { return strings.Replace(orders, "7d", "5d", 1) })
 	f.step(tftest.Failure, "Apply")

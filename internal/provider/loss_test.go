@@ -4,7 +4,6 @@
 package provider_test
 
 import (
-	"context"
 	"encoding/json"
 	"strings"
 	"testing"
@@ -21,12 +20,7 @@ func TestLoss_SendsOnlyNecessaryRequests(t *testing.T) {
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40, Topics: map[string]int64{"t": 100 << 20}})
 	week := map[string]string{"retention.ms": "604800000", "segment.ms": "86400000"}
 	fake.CreateTopic(t, "t", 1, week)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-
-	if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), "t", 100, kafkatest.Every(time.Hour, 100)); err != nil {
-		t.Fatal(err)
-	}
+	fake.WriteAged(t, "t", 1, kafkatest.Every(time.Hour, 100))
 
 	w := tftest.WithProvider(t, plainKafka(fake))
 	w.Write(configured(`"retention.ms" = 604800000, "segment.ms" = "86400000"`))

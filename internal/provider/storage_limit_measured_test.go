@@ -4,7 +4,6 @@
 package provider_test
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -218,13 +217,8 @@ func TestMeasured_RejectsOnlyWithKnownRate(t *testing.T) {
 	steady, young := keep("steady", "259200000"), keep("young", "259200000")
 	w.Write(steady + young)
 	w.Apply(tftest.Success)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-
 	for name, step := range map[string]time.Duration{"steady": time.Hour, "young": time.Second} {
-		if err := kafkatest.WriteAged(ctx, fake.Bootstrap(), name, 100, kafkatest.Every(step, 100)); err != nil {
-			t.Fatal(err)
-		}
+		fake.WriteAged(t, name, 1, kafkatest.Every(step, 100))
 	}
 
 	disks.Topics = map[string]int64{"steady": 356_400_000, "young": 300_000_000}

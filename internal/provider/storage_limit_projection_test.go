@@ -179,9 +179,7 @@ func TestAdvice_AboutSegmentsUsesTheMeasuredRate(t *testing.T) {
 	keep := func(hours int) string { return configured(fmt.Sprint(`"retention.ms" = `, hours*3_600_000)) }
 	w.ApplyConfig(keep(24))
 	ages := kafkatest.Every(time.Minute, 121)
-	if err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), "t", 100, ages); err != nil {
-		t.Fatal(err)
-	}
+	fake.WriteAged(t, "t", 1, ages)
 
 	w.Write(keep(3))
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40, Topics: map[string]int64{"t": 11 << 30}})

@@ -52,6 +52,24 @@ func TestStrict_RejectsGrowthThatHasAWarning(t *testing.T) {
 	w.Converge(limited("a", 50))
 }
 
+// A broker falls silent after the plan. The first change of the apply asks for no storage, so it passes.
+func TestStrict_DoesNotStopAnApplyHalfway(t *testing.T) {
+	t.Parallel()
+	fake := smallDisks(t, map[string]int64{"old": 1 << 20})
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), `storage_quota { enforcement = "strict" }`))
+	w.ApplyConfig(declared("a", 10, ""))
+
+	w.Write(strings.Replace(declared("a", 10, ""), "4194304", "2097152", 1) +
+		declared("b", 10, "depends_on = [kafkastorage_topic.a]"))
+	w.Plan(tftest.Changes, "-out=saved")
+
+	fake.HideDisks(1)
+	w.Apply(tftest.Success, "saved").Contains(t, "Warning: "+titleUnresponsive)
+	if !fake.Has("b") || fake.Overrides("a")["segment.bytes"] != "2097152" {
+		t.Errorf("a has %v, and b has %v", fake.Overrides("a"), fake.Overrides("b"))
+	}
+}
+
 func TestStrict_EachErrorNamesItsTopic(t *testing.T) {
 	t.Parallel()
 	w := tftest.WithProvider(t, providerBlock(smallDisks(t, nil).Bootstrap(),
@@ -86,7 +104,7 @@ func outcomeOf(report string) outcome {
 
 // The plans create topics and change retentions, half of them against a budget, which may exclude the new topic. They
 // have no other diagnostics than those of the storage limit, which are all that the data source knows.
-func TestRandomPlans_ReportsAgreeWithResources(t *testing.T) {
+func TestRandomPlans_ReportsAgreeWithResources_Slow(t *testing.T) {
 	file := reportFile(filepath.Join(t.TempDir(), "report.md"))
 	t.Setenv("KAFKASTORAGE_REPORT_FILE", string(file))
 	t.Setenv("KAFKASTORAGE_ADVICE", "false")

@@ -26,7 +26,7 @@ func withUnhealthyBroker(t *testing.T, arguments string) (*kafkatest.Fake, *tfte
 }
 
 // KAFKASTORAGE_CASES sets the number of rounds.
-func TestUnhealthyBroker_IsWaitedForOncePerProcess(t *testing.T) {
+func TestUnhealthyBroker_IsWaitedForOncePerProcess_Slow(t *testing.T) {
 	t.Parallel()
 	fake, w, broker := withUnhealthyBroker(t, "")
 	configuration := topic("t", 6, "replication_factor = 3") + tftest.UserQuota("q", "a", 1, "")
@@ -50,18 +50,6 @@ func TestUnhealthyBroker_IsWaitedForOncePerProcess(t *testing.T) {
 		if !fake.Has(name) {
 			t.Errorf("%s was not created", name)
 		}
-	}
-}
-
-// The delay is to the timeout as 7 seconds are to the default.
-func TestUnhealthyBroker_MayBeSlow(t *testing.T) {
-	t.Parallel()
-	fake, w, broker := withUnhealthyBroker(t, "")
-	fake.Disturb(t, kafkatest.Disturbance{Broker: broker, How: kafkatest.Stall, By: 8 * time.Second * 7 / 30})
-
-	w.ApplyConfig(topic("a", 3, "") + topic("b", 3, ""))
-	if !fake.Has("a") || !fake.Has("b") {
-		t.Error("a topic is missing")
 	}
 }
 
@@ -110,9 +98,7 @@ func TestUnhealthyBroker_LateDeletionSparesTheNewTopic(t *testing.T) {
 
 	fake.Disturb(t, kafkatest.Disturbance{Request: "DeleteTopics", How: kafkatest.CutBefore, Times: 1})
 	w.Apply(tftest.Success, "-replace="+topicT)
-	if err := kafkatest.WriteAged(t.Context(), fake.Bootstrap(), "t", 100, kafkatest.Every(time.Hour, 3)); err != nil {
-		t.Fatal(err)
-	}
+	fake.WriteAged(t, "t", 1, kafkatest.Every(time.Hour, 3))
 
 	fake.DeliverLate(t)
 	if partitions := fake.Cluster.PartitionInfos("t"); len(partitions) != 1 || partitions[0].HighWatermark != 3 {

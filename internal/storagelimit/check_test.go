@@ -283,12 +283,17 @@ func TestCheck_AfterTheFirstWriteOnlyAFullDiskOrTheReservedBudgetStops(t *testin
 	t.Parallel()
 	f := small().idle("old", timed(7), 222*mib)
 	f.afterFirstWrite = true
+	strict := measured
+	strict.Enforcement = storagelimit.Strict
+
 	for name, test := range map[string]struct {
 		settings storagelimit.Settings
 		planned  storagelimit.Proposal
 		want     string
 	}{
 		"over the limit":             {measured, change("new", timed(7), 300), warned},
+		"strict, over the limit":     {strict, change("new", timed(7), 300), warned},
+		"strict, without a rate":     {strict, change("new", timed(7), 0), ""},
 		"a full disk":                {measured, change("new", timed(7), 850), rejected},
 		"measured part of a budget":  {reserved, change("new", sized(3, 3, 15), 0), warned},
 		"a reservation fills a disk": {reserved, change("new", sized(1, 1, 90), 0), rejected},
