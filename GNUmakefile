@@ -18,7 +18,7 @@ BINARY = terraform-provider-kafkastorage_v$(VERSION)$(shell go env GOEXE)
 
 # The same source and Go version give the same binary, so the checksum in a lock file is valid on other machines.
 # These settings are part of Go's cache key, so the other targets use them too, and compile nothing a second time.
-SHARE_BUILD := build install mirror demo sandbox bench test test-quick
+SHARE_BUILD := build install mirror demo sandbox bench test test-slow test-quick
 $(SHARE_BUILD): export CGO_ENABLED := 0
 $(SHARE_BUILD): export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 install mirror: flags := -buildvcs=false -ldflags '-s -w -X main.version=$(VERSION)'
@@ -61,10 +61,13 @@ messages:
 	UPDATE_MESSAGES=1 go test -count=1 -run '^TestMessages' ./internal/...
 
 test:
-	@.ci/terraform any .ci/test
+	@.ci/terraform any .ci/test fast
+
+test-slow:
+	@.ci/terraform any .ci/test slow
 
 test-quick:
-	@.ci/terraform any .ci/test -tags= ./internal/provider ./...
+	@.ci/terraform any .ci/test -tags= -skip '_Slow$$' ./internal/provider ./...
 
 # GOFLAGS also puts the race detector into the provider that the tests build for Terraform.
 test-race: export GOFLAGS := $(shell go env GOFLAGS) -race
@@ -85,7 +88,7 @@ test-oldest test-newest test-tofu test-tofu-1.11: test-%:
 	@.ci/terraform $* .ci/test -tags= $(tests) ./internal/provider ./internal/accounts
 	@.ci/terraform $* .ci/test -run '^TestRealMove|^TestRealModule' ./internal/provider
 
-# Any Kafka version that supports ZooKeeper works here. `make test` runs the same tests on 2.8.
+# Any Kafka version that supports ZooKeeper works here. `make test-slow` runs the same tests on 2.8.
 test-kafka-%:
 	@TEST_ZOOKEEPER_KAFKA=$* .ci/terraform any .ci/test -run '^TestRealZooKeeper' ./internal/provider
 
@@ -101,4 +104,4 @@ bench:
 	@.ci/terraform any go run ./internal/cmd/bench $(ARGS)
 
 .PHONY: default build install mirror uninstall fmt lint generate figures messages demo sandbox bench
-.PHONY: test test-quick test-race test-versions test-oldest test-newest test-tofu test-tofu-1.11
+.PHONY: test test-slow test-quick test-race test-versions test-oldest test-newest test-tofu test-tofu-1.11

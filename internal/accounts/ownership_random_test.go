@@ -93,7 +93,7 @@ func (f accountsFixture) interruptRandomChange(random *rand.Rand) (before, after
 	}
 }
 
-func TestAccounts_ConvergeAfterARandomFailure(t *testing.T) {
+func TestAccounts_ConvergeAfterARandomFailure_Slow(t *testing.T) {
 	t.Parallel()
 	for seed := range tftest.CasesOr(3) {
 		recovery := []string{"retry", "revert", "destroy"}[seed%3]

@@ -107,7 +107,7 @@ func (a topicSpec) settings() map[string]string {
 }
 
 // Terraform plans topics concurrently and in any order. The result must depend only on their sum.
-func TestRandomPlans_MatchOracle(t *testing.T) {
+func TestRandomPlans_MatchOracle_Slow(t *testing.T) {
 	t.Setenv("KAFKASTORAGE_CAPACITY_BYTES", fmt.Sprint(diskBytes))
 	const clusters, plans = 10, 30
 	rejections := 0

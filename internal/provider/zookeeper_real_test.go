@@ -16,7 +16,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// The tests named TestRealZooKeeper_* run on Kafka 2.8 in `make test`, and on others in `make test-versions`.
+// The tests named TestRealZooKeeper_* run on Kafka 2.8 in `make test-slow`, and on others in `make test-versions`.
 
 // freshZooKeeper returns the shared cluster of three ZooKeeper-mode brokers, without topics.
 func freshZooKeeper(t *testing.T) secureCluster {

@@ -66,7 +66,7 @@ func randomPlan(r *rand.Rand) (p report.Plan, losing int) {
 	return p, losing
 }
 
-func TestMarkdown_IsBoundedAndCountsEveryLoss(t *testing.T) {
+func TestMarkdown_IsBoundedAndCountsEveryLoss_Slow(t *testing.T) {
 	t.Parallel()
 	lossCount := regexp.MustCompile(`and (?:([\d,]+) of them|it) (?:may |would )?deletes? records`)
 	omitted := regexp.MustCompile(`Not shown: ([\d,]+) more topic`)

@@ -12,7 +12,7 @@ import (
 )
 
 // The fleet has every kind of cleanup, and weekends on half of its topics. Each disk averages 78 %.
-func TestSimulation_ProblemsStayEmptyOnASteadyFleet(t *testing.T) {
+func TestSimulation_ProblemsStayEmptyOnASteadyFleet_Slow(t *testing.T) {
 	t.Parallel()
 	const weeks = 4
 	r := rand.New(rand.NewPCG(53, 4))
@@ -49,7 +49,7 @@ func TestSimulation_ProblemsStayEmptyOnASteadyFleet(t *testing.T) {
 
 // Something makes one topic of a cluster grow, and all rates then stay as they are. A cluster counts if a disk really
 // exceeds its limit within four months, or is said to.
-func TestSimulation_HoursLeftMatchWhatHappens(t *testing.T) {
+func TestSimulation_HoursLeftMatchWhatHappens_Slow(t *testing.T) {
 	t.Parallel()
 	const horizon = 120 * 24
 

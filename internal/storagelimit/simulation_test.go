@@ -30,7 +30,7 @@ const (
 // Sequences of random plans on random clusters. Every plan is also carried out on a copy of the cluster, whatever its
 // verdict, to see what really happens. It is then judged again on a copy whose evidence is damaged. KAFKASTORAGE_CASES
 // sets the number of sequences.
-func TestSimulation_VerdictsMatchWhatHappens(t *testing.T) {
+func TestSimulation_VerdictsMatchWhatHappens_Slow(t *testing.T) {
 	t.Parallel()
 	sequences := casesOr(t, 150)
 

@@ -59,7 +59,7 @@ var events = []struct {
 // KAFKASTORAGE_TRAFFIC_FILE names a CSV file with one series in each line: a name, and the events of each hour from a
 // Monday at midnight on. Series whose names agree up to the first underscore count as one source. Without a
 // file, fewer plans run on generated counts.
-func TestSimulation_HourlyTraffic(t *testing.T) {
+func TestSimulation_HourlyTraffic_Slow(t *testing.T) {
 	t.Parallel()
 	sources, plans, bounds := generateTraffic(), 400, generatedBounds
 	if file := os.Getenv("KAFKASTORAGE_TRAFFIC_FILE"); file != "" {
