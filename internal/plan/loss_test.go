@@ -235,3 +235,27 @@ func TestLoss_UncleanElectionNamesPartitionsWithoutALeader(t *testing.T) {
 		}
 	}
 }
+
+// Without the cluster, a setting that is absent can have any value.
+func TestMayLoseRecords_UnlessALimitIsCertainlyRelaxed(t *testing.T) {
+	t.Parallel()
+	for _, test := range []struct {
+		before, after string
+		want          bool
+	}{
+		{"retention.ms=5", "retention.ms=6", false},
+		{"retention.ms=5", "retention.ms=-1", false},
+		{"", "retention.bytes=-1", false},
+		{"retention.ms=5", "retention.ms=4", true},
+		{"retention.ms=-1", "retention.ms=6", true},
+		{"retention.bytes=-1", "retention.bytes=6", true},
+		{"retention.ms=5", "", true},
+		{"", "retention.ms=5", true},
+	} {
+		before, after := plan.TopicSpec{Settings: settingsOf(test.before)},
+			plan.TopicSpec{Settings: settingsOf(test.after)}
+		if got := plan.MayLoseRecords(before, after); got != test.want {
+			t.Errorf("from %q to %q: %t", test.before, test.after, got)
+		}
+	}
+}

@@ -127,6 +127,33 @@ func TestDataLossProtection_ChecksUnknownValuesDuringApply(t *testing.T) {
 	w.Converge(unknownUntilApply("c", "86400000") + retaining("terraform_data.c.output", allowsOneDay))
 }
 
+// The size stays 0, as it does for records that arrive after the apply has read the disks.
+func TestDataLossProtection_TrustsOffsetsOverAnOlderSize(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40, Topics: map[string]int64{"t": 0}})
+	w := tftest.WithProvider(t, protected(fake))
+	w.ApplyConfig(topic("t", 1, ""))
+	w.Write("")
+	w.Plan(tftest.Changes, "-out=saved").Omits(t, "Warning")
+
+	fake.WriteAged(t, "t", 1, kafkatest.Every(time.Second, 3))
+	w.Apply(tftest.Failure, "saved").Contains(t, titleNotAllowed, "3 records")
+	if !fake.Has("t") {
+		t.Error("the topic was deleted")
+	}
+}
+
+// The remote tier applies retention although the cleanup policy is empty.
+func TestDataLossProtection_CoversTheTieredStorageResource(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.CreateTopic(t, "t", 1, map[string]string{"cleanup.policy": ""})
+
+	w := tftest.WithProvider(t, protected(fake))
+	w.ExpectError(tiered(`"t"`, ""), titleNotAllowed, "This resource has no allow_data_loss")
+}
+
 func TestLoss_WarnsWhileTheProviderConfigurationIsUnknown(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())

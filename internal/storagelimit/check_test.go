@@ -293,7 +293,7 @@ func TestCheck_AfterTheFirstWriteOnlyAFullDiskOrTheReservedBudgetStops(t *testin
 	}{
 		"over the limit":             {measured, change("new", timed(7), 300), warned},
 		"strict, over the limit":     {strict, change("new", timed(7), 300), warned},
-		"strict, without a rate":     {strict, change("new", timed(7), 0), ""},
+		"strict, without a rate":     {strict, change("new", timed(7), 0), passes},
 		"a full disk":                {measured, change("new", timed(7), 850), rejected},
 		"measured part of a budget":  {reserved, change("new", sized(3, 3, 15), 0), warned},
 		"a reservation fills a disk": {reserved, change("new", sized(1, 1, 90), 0), rejected},

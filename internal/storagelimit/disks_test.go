@@ -46,6 +46,12 @@ func diskScenarios() []scenario {
 	add("new replicas copy the old log", disks().idle("a", week(3, 1), 79*mib), measured, rejected,
 		"Apply the lower retention first", change("a", kept(3, 3, 7*day, 20*mib), 0))
 
+	largerFollower := disks().idle("a", week(1, 2), 10*mib).edit(func(f *fixture) {
+		f.Disks.Dirs[1].Replicas[measurement.Partition{Topic: "a"}] += 154 * mib
+	}).resize(1, 200*mib, 154*mib)
+	add("a follower stores more than its leader", largerFollower, budget, rejected, "fill broker 1 to 97 %",
+		change("new", kept(1, 3, 7*day, 29*mib), 0))
+
 	unequal := newFixture(3, 120*mib).resize(2, 360*mib, 0)
 	add("small disks count as small", unequal, budget, rejected, "fill broker 0 to 128 %",
 		change("new", kept(3, 3, 7*day, 50*mib), 0))
