@@ -41,10 +41,8 @@ func (u *Usage) cachedDisks(ctx context.Context, cache *once[measurement.Disks])
 // readDisks only fails if no broker reports its disks. kadm's request to all brokers would first need metadata from one
 // that it draws, which may be dead.
 func (u *Usage) readDisks(ctx context.Context, snapshot *Snapshot) (measurement.Disks, error) {
-	responses, err := conn.AskEach[*kmsg.DescribeLogDirsResponse](ctx, u.conn.Connection, snapshot.Brokers,
-		func() kmsg.Request {
-			return kmsg.NewPtrDescribeLogDirsRequest()
-		})
+	request := func() kmsg.Request { return kmsg.NewPtrDescribeLogDirsRequest() }
+	responses, err := conn.AskEach[*kmsg.DescribeLogDirsResponse](ctx, u.conn.Connection, snapshot.Brokers, request)
 	for broker, response := range responses {
 		if response.ErrorCode != 0 {
 			err = logDirsError(response.ErrorCode)

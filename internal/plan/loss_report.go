@@ -58,7 +58,8 @@ func (l Loss) Toll(e Evidence) Toll {
 	return toll
 }
 
-// IsAboutLoss reports whether a diagnostic warns that records are deleted.
+// IsAboutLoss reports whether a diagnostic warns that records are deleted. The report gets its diagnostics from the
+// responses to Terraform, where only their text is left.
 func IsAboutLoss(title string) bool { return strings.Contains(title, "be deleted") }
 
 func (l Loss) effects(lost volume) []string {

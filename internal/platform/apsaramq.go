@@ -36,8 +36,8 @@ var ApsaraMQ = Platform{
 	HasDisks:     true,
 	Storages: []Storage{
 		{
-			Name: "cloud", ReplicationFactor: 1, RetentionMs: new(topicconfig.Between(24*units.HourMs,
-				480*units.HourMs)),
+			Name: "cloud", ReplicationFactor: 1,
+			RetentionMs: new(topicconfig.Between(24*units.HourMs, 480*units.HourMs)),
 			Cleanup: retention.Cleanup{
 				Service: "ApsaraMQ", KeepsActiveSegment: true, IgnoresSizeLimit: true,
 				DailyAtMs: 4 * units.HourMs, DailyBelowPercent: 75, PurgePercent: 85, FullPercent: 90,

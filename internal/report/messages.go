@@ -32,7 +32,7 @@ var quotedName = regexp.MustCompile(`"[^"]*"`)
 
 // causes returns the errors, then the warnings about data loss, and then the others.
 func (p Plan) causes() []cause {
-	position := map[string]int{}
+	position := map[string]int{} // by quoted name
 	for i, t := range p.rankedTopics() {
 		position[`"`+t.Name+`"`] = i
 	}

@@ -49,8 +49,8 @@ func Keys() []string {
 	return append(topicconfig.TieredKeys(),
 		topicconfig.CleanupPolicy, topicconfig.RetentionMs, topicconfig.RetentionBytes, topicconfig.SegmentBytes,
 		topicconfig.SegmentMs, topicconfig.SegmentJitterMs, topicconfig.SegmentIndexBytes,
-		topicconfig.IndexIntervalBytes,
-		topicconfig.FileDeleteDelayMs, topicconfig.MinCompactionLagMs, "max.compaction.lag.ms")
+		topicconfig.IndexIntervalBytes, topicconfig.FileDeleteDelayMs, topicconfig.MinCompactionLagMs,
+		"max.compaction.lag.ms")
 }
 
 // ReadRules parses a topic's effective configuration. Missing settings have Kafka's defaults.

@@ -54,8 +54,7 @@ func (c Checker) warnStorage(on *constraint, status status, b *booking) []proble
 
 	switch status {
 	case declaredAboveLimit:
-		return c.warnOnce(titleStorage, b, on,
-			func() string { return describeExcess(l, on, growsFor(declared)) })
+		return c.warnOnce(titleStorage, b, on, func() string { return describeExcess(l, on, growsFor(declared)) })
 	case smallAboveLimit:
 		return c.warnOnce("Storage is above the limit", b, on, func() string {
 			return describeSmallPlan(l, on, growsFor(changed))

@@ -25,8 +25,7 @@ type advice struct {
 // adviceRules return nil if they have nothing to say. Unless noted, the source is UnifiedLog.java, Apache Kafka 4.4.
 var adviceRules = []func(*check) *advice{
 	adviseLateDeletion, adviseIgnoredRetention, adviseIgnoredTierSetting, adviseManySegments, adviseLargeMessages,
-	adviseFullIndex,
-	adviseNoLocalSavings, adviseShortLocalRetention, adviseInheritedInfiniteRetention,
+	adviseFullIndex, adviseNoLocalSavings, adviseShortLocalRetention, adviseInheritedInfiniteRetention,
 	adviseInheritedSizeLimit, adviseEmptyPolicy,
 }
 
