@@ -57,6 +57,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		{"shorter, offsets hidden", "", "retention.ms=86400000", 10 * gib, nil, "stores 10.0 GiB."},
 		{"shorter, offsets hidden", "", "retention.ms=86400000", 10 * gib, nil, "Kafka may delete records."},
 		{"shorter, nothing known", "", "retention.ms=86400000", -1, nil, "may store data."},
+		{"shorter, remote tier hidden", tiers, tiers + "retention.ms=86400000", 0, nil, "may store data."},
 		{"shorter and empty", "", "retention.ms=86400000", 0, list(gone), ""},
 		{"longer", "retention.ms=86400000", "retention.ms=86400001", 10 * gib, list(full), ""},
 		{"forever", "", "retention.ms=-1", 10 * gib, list(full), ""},
