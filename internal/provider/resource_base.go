@@ -44,3 +44,12 @@ func validateName(at path.Path, name types.String) diag.Diagnostics {
 	}
 	return nil
 }
+
+// warnUnknownName explains a replacement that is only planned because the topic name in an attribute is unknown.
+func warnUnknownName(attribute, effect string) []problem.Problem {
+	return []problem.Problem{problem.Warnf(attribute, "Unknown topic name forces a replacement",
+		"The argument %q is unknown until apply, so Terraform plans to %s, even if the name stays the same.\n"+
+			"A common cause is depends_on in a module, which postpones the module's data sources. To avoid the "+
+			"replacement, build the name from values that are known at plan time, or first apply its dependencies "+
+			"with -target.", attribute, effect)}
+}

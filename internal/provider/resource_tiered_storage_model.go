@@ -4,6 +4,7 @@
 package provider
 
 import (
+	"maps"
 	"strconv"
 
 	"github.com/hashicorp/terraform-plugin-framework-timeouts/resource/timeouts"
@@ -54,6 +55,13 @@ func (m *tieredStorageModel) settings() (settings topicconfig.Settings, unknown 
 	}
 
 	return settings, unknown
+}
+
+// hasSettingsOf reports whether the settings are known, and equal to those in the state.
+func (m *tieredStorageModel) hasSettingsOf(state *tieredStorageModel) bool {
+	configured, unknown := m.settings()
+	prior, _ := state.settings()
+	return len(unknown) == 0 && maps.Equal(configured, prior)
 }
 
 // managedTieredSettings returns the settings that the resource manages: the effective remote.storage.enable, and the

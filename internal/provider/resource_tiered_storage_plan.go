@@ -47,6 +47,10 @@ func (r *tieredStorageResource) ModifyPlan(
 	defer s.drafts.Keep(tieredDraft(before), req, resp, func() { s.tiers.withdraw(before, after) })
 
 	changesTopic := p.config != nil && p.state != nil && !p.config.Topic.Equal(p.state.Topic)
+	if changesTopic && p.config.Topic.IsUnknown() {
+		p.report(warnUnknownName("topic",
+			fmt.Sprintf("disable the tiered storage of topic %q, which deletes its remote data", before)))
+	}
 	if p.config == nil || changesTopic {
 		p.planDisable(ctx)
 		p.state = nil
@@ -105,11 +109,9 @@ func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
 }
 
 func (p *tieredStoragePlanner) planCreateOrUpdate(ctx context.Context) {
+	p.config.ID = p.config.Topic
 	if p.session.settings.Unknown || p.config.Topic.IsUnknown() {
-		if p.hasChanges {
-			p.session.reported.noteDeferred(p.config.topic(), false, false)
-		}
-		p.report(p.session.limiter.deferToApply(p.config.Topic, p.hasChanges))
+		p.planWithoutCluster(ctx)
 		return
 	}
 	if p.clusterErr != nil {
@@ -122,7 +124,6 @@ func (p *tieredStoragePlanner) planCreateOrUpdate(ctx context.Context) {
 		return
 	}
 
-	p.config.ID = p.config.Topic
 	if p.state != nil && tiers.Settings.Empty() && len(tiers.Unknown) == 0 && !creates(both.topic) {
 		p.config.ReservedBytes, p.config.RemoteReservedBytes = p.state.ReservedBytes, p.state.RemoteReservedBytes
 	} else {
@@ -131,6 +132,29 @@ func (p *tieredStoragePlanner) planCreateOrUpdate(ctx context.Context) {
 		p.planChange(ctx, both.topic, tiers)
 	}
 	p.resp.Diagnostics.Append(p.resp.Plan.Set(ctx, p.config)...)
+}
+
+// planWithoutCluster plans what follows from the configuration and the state alone, because the cluster or the topic is
+// unknown until apply.
+func (p *tieredStoragePlanner) planWithoutCluster(ctx context.Context) {
+	name := p.config.topic()
+	isNewTopic := creates(p.session.planned.of(name).topic)
+
+	p.config.ReservedBytes, p.config.RemoteReservedBytes = types.Int64Unknown(), types.Int64Unknown()
+	if p.state != nil && p.config.hasSettingsOf(p.state) && !isNewTopic {
+		p.config.ReservedBytes, p.config.RemoteReservedBytes = p.state.ReservedBytes, p.state.RemoteReservedBytes
+	}
+	p.resp.Diagnostics.Append(p.resp.Plan.Set(ctx, p.config)...)
+
+	mayLose := p.state != nil && p.state.Enabled.ValueBool() && !p.config.Enabled.ValueBool()
+	if p.hasChanges {
+		p.session.reported.noteDeferred(name, false, mayLose)
+	}
+
+	p.report(p.session.limiter.deferToApply(p.config.Topic, p.hasChanges))
+	if mayLose {
+		p.report(plan.WarnUnverifiedLoss(name))
+	}
 }
 
 func creates(topic *plan.Change) bool { return topic != nil && topic.Before == nil }

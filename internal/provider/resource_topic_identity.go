@@ -101,3 +101,9 @@ func (m *topicModel) adoptNewID(ctx context.Context, private server.PrivateState
 
 	return true
 }
+
+// awaitsNewID reports whether an earlier refresh found a different topic, which the next update adopts.
+func (m *topicModel) awaitsNewID(ctx context.Context, private server.PrivateState) bool {
+	seen := privateString(ctx, private, seenKey)
+	return m != nil && seen != "" && seen != cmp.Or(m.TopicID.ValueString(), m.clusterID)
+}

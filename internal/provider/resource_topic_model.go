@@ -111,6 +111,26 @@ func (m *topicModel) complete(state *topicModel, after plan.TopicSpec) {
 	}
 }
 
+// completeWithoutCluster is like [topicModel.complete], but leaves unknown what depends on the cluster's defaults.
+func (m *topicModel) completeWithoutCluster(state *topicModel) {
+	var before plan.TopicSpec
+	if state != nil {
+		before = state.topic()
+	}
+
+	configured := m.topic()
+	m.complete(state, new(plan.Cluster).Complete(&before, configured))
+	if state == nil || len(configured.Unknown) > 0 {
+		return
+	}
+
+	keepsCounts := m.Partitions.Equal(state.Partitions) && m.ReplicationFactor.Equal(state.ReplicationFactor)
+	if keepsCounts && topicconfig.Diff(before.Settings, configured.Settings).Empty() {
+		m.ReservedBytes, m.ReservationSummary = state.ReservedBytes, state.ReservationSummary
+		m.keepSpelling(state)
+	}
+}
+
 // keepSpelling suppresses the diff if only the spelling of config values differs from the state. If anything else
 // changes, the configured spelling must stay, because Terraform plans again during apply and compares the two plans.
 func (m *topicModel) keepSpelling(state *topicModel) {

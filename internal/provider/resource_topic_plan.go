@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/resource"
+	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
@@ -134,6 +135,10 @@ func (p *topicPlanner) planRename(ctx context.Context) {
 		p.state.DeletionProtection = p.config.DeletionProtection
 	}
 
+	if p.config.Name.IsUnknown() {
+		p.report(warnUnknownName("name", fmt.Sprintf("delete topic %q and create it again", p.state.name())))
+	}
+
 	p.planDestroy(ctx)
 	if p.resp.Diagnostics.HasError() {
 		return
@@ -145,7 +150,7 @@ func (p *topicPlanner) planRename(ctx context.Context) {
 
 func (p *topicPlanner) planCreateOrUpdate(ctx context.Context) {
 	if p.session.settings.Unknown {
-		p.planWithoutCluster()
+		p.planWithoutCluster(ctx)
 		return
 	}
 	if p.clusterErr != nil {
@@ -180,14 +185,29 @@ func (p *topicPlanner) planCreateOrUpdate(ctx context.Context) {
 	}
 }
 
-// planWithoutCluster says what cannot be checked, because the provider configuration is unknown until apply.
-func (p *topicPlanner) planWithoutCluster() {
-	mayLose := p.state != nil && plan.MayLoseRecords(p.state.topic(), p.config.topic())
+// planWithoutCluster plans what follows from the configuration and the state alone, because the provider configuration
+// is unknown until apply. A value that stayed unknown needlessly would update or replace whatever refers to it.
+func (p *topicPlanner) planWithoutCluster(ctx context.Context) {
 	if p.hasChanges() {
+		p.config.completeWithoutCluster(p.state)
+		if p.state.awaitsNewID(ctx, p.private) {
+			p.config.TopicID = types.StringUnknown()
+		}
+		p.resp.Diagnostics.Append(p.config.encode(ctx, &p.resp.Plan.Raw)...)
+	}
+	if p.state == nil {
+		p.session.planned.update(p.config.name(), func(both *planned) {
+			both.topic = &plan.Change{After: p.config.topic()}
+		})
+	}
+
+	hasChanges := !p.resp.Plan.Raw.Equal(p.req.State.Raw)
+	mayLose := p.state != nil && plan.MayLoseRecords(p.state.topic(), p.config.topic())
+	if hasChanges {
 		p.session.reported.noteDeferred(p.config.name(), p.state == nil, mayLose)
 	}
 
-	p.report(p.session.limiter.deferToApply(p.config.Name, p.hasChanges()))
+	p.report(p.session.limiter.deferToApply(p.config.Name, hasChanges))
 	if mayLose {
 		p.report(plan.WarnUnverifiedLoss(p.state.name()))
 	}

@@ -44,7 +44,9 @@ func (c Terraform) mayDiscardPlans() bool { return c.isAtLeast(17) && !c.ClaimsD
 // Phase guesses whether this process plans or applies; the plugin protocol does not say.
 type Phase struct {
 	allowsDeferral bool
-	hasRefreshed   atomic.Bool
+	// hasUnknownSettings is set if the provider configuration is unknown, which it never is during an apply.
+	hasUnknownSettings bool
+	hasRefreshed       atomic.Bool
 }
 
 // Applies can be wrong in both directions. Use it only to avoid repeating a message of the plan, or to postpone a check
@@ -52,7 +54,7 @@ type Phase struct {
 func (p *Phase) Applies() bool { return p.allowsDeferral && !p.hasRefreshed.Load() }
 
 // IsPlanning is only true in a plan, but not in one with -refresh=false.
-func (p *Phase) IsPlanning() bool { return p.hasRefreshed.Load() }
+func (p *Phase) IsPlanning() bool { return p.hasUnknownSettings || p.hasRefreshed.Load() }
 
 // NoteRefresh records a refresh, which only happens in a plan.
 func (p *Phase) NoteRefresh() { p.hasRefreshed.Store(true) }

@@ -18,7 +18,8 @@ type Run struct {
 
 // New starts a run.
 func New(settings providerconfig.Settings, terraform Terraform) Run {
-	phase, changes := &Phase{allowsDeferral: terraform.AllowsDeferral()}, &ChangeLog{}
+	phase := &Phase{allowsDeferral: terraform.AllowsDeferral(), hasUnknownSettings: settings.Unknown}
+	changes := &ChangeLog{}
 	return Run{
 		Phase: phase, Changes: changes,
 		Drafts:   newDrafts(terraform.mayDiscardPlans()),

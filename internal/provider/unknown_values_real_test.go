@@ -1,0 +1,41 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+//go:build real
+
+package provider_test
+
+import (
+	"fmt"
+	"maps"
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+// Replacing the tiered storage resource would delete the remote tier, which has 180 of the 200 records.
+func TestRealTiered_KeyRotationKeepsRemoteRecords(t *testing.T) {
+	const records = 200
+	c := freshReal(t, realTiered)
+	module := func(key, days int) string {
+		return rotatingProvider(c, key, "deletion_protection = true\n  data_loss_protection = true") +
+			configured(fmt.Sprintf(`"segment.bytes" = 1048576, "retention.ms" = %d * 86400000`, days)) +
+			tiered(topicT+".id", smallLocal+allowRemoteDeletion)
+	}
+
+	w := tftest.NewWorkspace(t, "")
+	w.ApplyConfig(module(0, 30))
+	c.Produce(t, "t", records, filledBytes)
+	c.AwaitOffsets(t, "t", 0, func(o kafkatest.Offsets) bool { return o.EarliestLocal >= 180 })
+
+	actions := plannedActions(w.ApplyConfig(module(1, 60), "-json"))
+
+	if !maps.Equal(actions, map[string]string{topicT: "update"}) {
+		t.Errorf("the plan was %v", actions)
+	}
+	w.Plan(tftest.NoChanges)
+	if n := c.ConsumeAll(t, "t"); n != records {
+		t.Errorf("read %d of %d records", n, records)
+	}
+}
