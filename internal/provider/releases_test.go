@@ -18,10 +18,10 @@ import (
 )
 
 // After an upgrade, the configuration and state of every release must give an empty plan. Each folder in
-// testdata/releases has a release's configuration, state, ACLs and schemas. To add a release, copy the last folder, add
-// the new features to its main.tf, and run
+// testdata/releases is named by a release's commit, and has its configuration, state, ACLs and schemas. To add a
+// release, copy the newest folder, add the new features to its main.tf, and run
 //
-//	WRITE_RELEASE=0.2.0 go test ./internal/provider -run 'TestReleases|TestContract'
+//	WRITE_RELEASE=COMMIT go test ./internal/provider -run 'TestReleases|TestContract'
 //
 // Never change the folder of a released version.
 func TestReleases_UpgradePlansNoChange(t *testing.T) {
@@ -55,7 +55,7 @@ func TestReleases_UpgradePlansNoChange(t *testing.T) {
 func TestReleases_UsedConsentStaysUsed(t *testing.T) {
 	t.Parallel()
 	const applied, raised = `"retention.ms": "604800000"`, `"retention.ms": "2592000000"`
-	folder := glob("internal/provider/testdata/releases/0.1.0-13e8850")[0]
+	folder := glob("internal/provider/testdata/releases/13e8850")[0]
 	fake := kafkatest.StartFake(t, tieredFake())
 	w := tftest.NewWorkspace(t, "")
 	writeExample(w, fake, readText(filepath.Join(folder, "main.tf")))
