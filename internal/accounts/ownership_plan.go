@@ -213,7 +213,7 @@ func (o *ownership[K]) describe(found map[overlap][]K) []problem.Problem {
 				"may delete them before it creates them again.\n"+
 				"To avoid the gap, list them all in one new resource, and replace the old resources with a removed "+
 				"block that has destroy = false.", o.noun, o.principalOf(key))
-		found.Cause = problem.Cause(found.Detail)
+		found.Cause = problem.Cause("transfer of " + o.principalOf(key))
 		if !slices.Contains(problems, found) {
 			problems = append(problems, found)
 		}

@@ -20,11 +20,11 @@ func Messages(tb testing.TB, section string, problems []problem.Problem) {
 	tb.Helper()
 	var got strings.Builder
 	for _, p := range problems {
-		if strings.Count(p.Detail, "\n") >= 12 {
-			tb.Errorf("more than 12 lines: %s", p.Detail)
+		if strings.Count(p.Message(), "\n") >= 12 {
+			tb.Errorf("more than 12 lines: %s", p.Message())
 		}
 		severity := []string{"Error", "Warning", "Advice"}[p.Severity]
-		fmt.Fprintf(&got, "\n%s: %s\n  at %q\n%s\n", severity, p.Title, p.At, p.Detail)
+		fmt.Fprintf(&got, "\n%s: %s\n  at %q\n%s\n", severity, p.Title, p.At, p.Message())
 	}
 
 	file := "../testdata/messages/" + strings.ToLower(strings.ReplaceAll(section, " ", "-")) + ".golden"

@@ -58,10 +58,6 @@ func (l Loss) Toll(e Evidence) Toll {
 	return toll
 }
 
-// IsAboutLoss reports whether a diagnostic warns that records are deleted. The report gets its diagnostics from the
-// responses to Terraform, where only their text is left.
-func IsAboutLoss(title string) bool { return strings.Contains(title, "be deleted") }
-
 func (l Loss) effects(lost volume) []string {
 	var effects []string
 	switch {
@@ -96,17 +92,18 @@ func (l Loss) Warn(e Evidence) []problem.Problem {
 		return nil
 	}
 	return []problem.Problem{problem.Warnf(l.causes[0], fmt.Sprintf("Records will be deleted from topic %q", l.topic),
-		"%s", l.describe(e))}
+		"%s", l.describe(e)).About(problem.DeletesRecords, l.topic)}
 }
 
 // Reject is the error for a loss that is not allowed. It prints the line that allows it.
 func (l Loss) Reject(e Evidence, consent Consent) []problem.Problem {
-	return []problem.Problem{problem.Errorf(l.causes[0], titleNotAllowed(l.topic),
+	return []problem.Problem{notAllowed(l.causes[0], l.topic,
 		"%s\n%s", l.describe(e), consent.howToAllow(l.needConsent(), l.after.Settings))}
 }
 
-func titleNotAllowed(topic string) string {
-	return fmt.Sprintf("Data loss is not allowed for topic %q", topic)
+func notAllowed(at, topic, format string, args ...any) problem.Problem {
+	title := fmt.Sprintf("Data loss is not allowed for topic %q", topic)
+	return problem.Errorf(at, title, format, args...).About(problem.LossNotAllowed, topic)
 }
 
 func (l Loss) describe(e Evidence) string {
@@ -125,16 +122,17 @@ func (l Loss) describe(e Evidence) string {
 
 func (l Loss) warnDeletion(e Evidence) []problem.Problem {
 	stored, _ := l.measure(e.Stored, e.Offsets)
-	title, content := "Topic with data will be deleted", stored.describeStored()
+	kind, title, content := problem.DeletesTopic, "Topic with data will be deleted", stored.describeStored()
 	if stored.isEmpty() {
 		if len(l.affectedGroups(e)) == 0 {
 			return nil
 		}
-		title, content = "Topic with consumers will be deleted", "is empty"
+		kind, title, content = problem.DeletesConsumedTopic, "Topic with consumers will be deleted", "is empty"
 	}
 
 	return []problem.Problem{problem.Warnf("name", fmt.Sprintf("%s: %q", title, l.topic),
-		"Topic %q %s.\n%sTo protect topics, set deletion_protection = true.", l.topic, content, l.describeConsumers(e))}
+		"Topic %q %s.\n%sTo protect topics, set deletion_protection = true.",
+		l.topic, content, l.describeConsumers(e)).About(kind, l.topic)}
 }
 
 // ReportUnplanned reports the records of a deleted topic that its plan has not shown.
@@ -148,17 +146,17 @@ func (l Loss) ReportUnplanned(e Evidence, reject bool) []problem.Problem {
 		for _, broker := range e.SilentBrokers {
 			fmt.Fprintf(&silent, "Broker %d does not respond. ", broker)
 		}
-		return []problem.Problem{problem.Errorf("", titleNotAllowed(l.topic),
+		return []problem.Problem{notAllowed("", l.topic,
 			"Topic %q was kept, because the cluster does not show whether it is still empty.\n"+
 				"%sApply again when all its partitions have a leader that responds.", l.topic, &silent)}
 	case reject:
-		return []problem.Problem{problem.Errorf("", titleNotAllowed(l.topic),
+		return []problem.Problem{notAllowed("", l.topic,
 			"Topic %q was empty when the plan was made, but now %s, so it was kept.\n"+
 				"Find out who writes to it, and plan again to review the deletion.", l.topic, stored.describeStored())}
 	}
 	return []problem.Problem{problem.Warnf("", fmt.Sprintf("Topic with data will be deleted: %q", l.topic),
 		"Topic %q %s as this apply deletes it.\nTo protect topics, set deletion_protection = true.",
-		l.topic, stored.describeStored())}
+		l.topic, stored.describeStored()).About(problem.DeletesTopic, l.topic)}
 }
 
 // describeLeaderless names the partitions that an unclean election truncates.
@@ -210,7 +208,8 @@ func WarnUnverifiedLoss(topic string) []problem.Problem {
 
 func warnPossibleLoss(topic, at, unknown string) []problem.Problem {
 	return []problem.Problem{problem.Warnf(at, fmt.Sprintf("Records may be deleted from topic %q", topic),
-		"%s is not known until apply. To see what Kafka deletes, first apply its dependencies with -target.", unknown)}
+		"%s is not known until apply. To see what Kafka deletes, first apply its dependencies with -target.",
+		unknown).About(problem.MayDeleteRecords, topic)}
 }
 
 // RejectRemovals is for a protected topic on a cluster whose defaults cannot be read. Any setting that falls back to
@@ -218,7 +217,7 @@ func warnPossibleLoss(topic, at, unknown string) []problem.Problem {
 func (c Change) RejectRemovals() []problem.Problem {
 	for _, key := range c.Settings.Remove {
 		if slices.Contains(LossSettings(), key) {
-			return []problem.Problem{problem.Errorf("config", titleNotAllowed(c.After.Name),
+			return []problem.Problem{notAllowed("config", c.After.Name,
 				"Without %s, the topic inherits a default that cannot be read and may delete records. Set %[1]s in "+
 					"config, or grant DescribeConfigs on the cluster.", key)}
 		}
@@ -242,6 +241,6 @@ func (c *Cluster) CheckAdopted(change Change) []problem.Problem {
 	return []problem.Problem{
 		problem.Warnf("config", fmt.Sprintf("Existing topic loses settings: %q", change.After.Name),
 			"The topic already exists and will be adopted. To keep its overrides, add them to config:\n  %s",
-			strings.Join(entries, ", ")),
+			strings.Join(entries, ", ")).About(problem.LosesSettings, change.After.Name),
 	}
 }

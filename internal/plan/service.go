@@ -157,7 +157,7 @@ func adviseActiveSegment(c *Cluster, change Change) []problem.Problem {
 		fix = fmt.Sprintf("Set partitions to at most %d, so that segments fill sooner.", most)
 	}
 	return []problem.Problem{{
-		Severity: problem.Advice, At: "partitions", Title: topicconfig.TitleLateDeletion,
+		Severity: problem.Advice, Kind: problem.LateDeletion, At: "partitions", Title: topicconfig.TitleLateDeletion,
 		Detail: fmt.Sprintf("Topic %q needs %s to fill a segment at this throughput, and %s only deletes full ones. "+
 			"Its retention of %s comes on top. %s", change.After.Name, retention.FormatDuration(activeMs),
 			c.Platform.Title, retention.FormatDuration(retentionMs), fix),

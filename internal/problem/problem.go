@@ -19,9 +19,36 @@ const (
 	Advice                  // a warning that `advice = false` silences
 )
 
+// Kind tells code what a problem is about, so that nothing depends on the wording of its message. A problem only needs
+// a kind if code treats it specially, or if its title names its subject.
+type Kind int
+
+// The kinds of problems.
+const (
+	General Kind = iota
+
+	DeletesTopic         // a topic with records is deleted
+	DeletesConsumedTopic // an empty topic with consumers is deleted
+	DeletesRecords       // new settings delete records
+	MayDeleteRecords     // values that decide about data loss are not known yet
+	LossNotAllowed       // data_loss_protection rejects the change
+
+	LosesSettings // an adopted topic loses overrides
+	LateDeletion  // records outlive their retention, unless the topic has enough traffic
+)
+
+// IsDataLoss reports whether the problem is about deleted topics or records.
+func (k Kind) IsDataLoss() bool {
+	return slices.Contains(
+		[]Kind{DeletesTopic, DeletesConsumedTopic, DeletesRecords, MayDeleteRecords, LossNotAllowed}, k)
+}
+
 // Problem is an error or warning about a change. The code that checks a rule also writes its message.
 type Problem struct {
 	Severity Severity
+	Kind     Kind
+	// Subject names the topic or other object that the problem is about. It defaults to that of the planned resource.
+	Subject string
 	// At locates the problem: a Kafka setting ("local.retention.ms"), a resource attribute ("partitions"), or "" for
 	// the whole resource.
 	At string
@@ -29,12 +56,30 @@ type Problem struct {
 	Title string
 	// Detail has at most 12 lines. It names the topic and states the fix early.
 	Detail string
+	// Bypass says how to apply in spite of an error. It is not shown if the problem becomes a warning.
+	Bypass string
 
 	// Cause is set if many resources can have this problem for the same reason. See [Repeats].
 	Cause Cause
 	// Brief replaces the detail if the error is a repetition. If it is empty, the repetition has the first
 	// sentence.
 	Brief string
+	// IsRepetition is set once the detail has been replaced.
+	IsRepetition bool
+}
+
+// About returns the problem with a kind and a subject.
+func (p Problem) About(kind Kind, subject string) Problem {
+	p.Kind, p.Subject = kind, subject
+	return p
+}
+
+// Message returns the text below the title.
+func (p Problem) Message() string {
+	if p.Severity != Error || p.Bypass == "" {
+		return p.Detail
+	}
+	return p.Detail + "\n" + p.Bypass
 }
 
 // Errorf returns an error with a formatted detail.

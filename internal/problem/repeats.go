@@ -43,10 +43,12 @@ func (r *Repeats) Claim(subject string, p Problem) bool {
 func (r *Repeats) Shorten(subject string, problems []Problem) []Problem {
 	var shown []Problem
 	for _, p := range problems {
+		p.Subject = cmp.Or(p.Subject, subject)
 		if r.Claim(subject, p) {
 			shown = append(shown, p)
 		} else if p.Severity == Error {
 			p.Detail = cmp.Or(p.Brief, firstSentence(p.Detail)+" "+SeeOtherError)
+			p.Bypass, p.IsRepetition = "", true
 			shown = append(shown, p)
 		}
 	}

@@ -123,6 +123,7 @@ func (p *kafkastorageProvider) Configure(
 	}
 	if p.report != nil && !shared.phase.Applies() {
 		shared.collectReport()
+		shared.reporter.Observe = p.report.journal.NoteSource
 		resp.Diagnostics.Append(p.report.checkWritable()...)
 	}
 	resp.ResourceData, resp.DataSourceData, resp.ListResourceData = shared, shared, shared

@@ -256,7 +256,7 @@ func (p *topicPlanner) planChange(ctx context.Context, change plan.Change, hasUn
 // active for long does it measure the topic, because enough traffic rolls them sooner.
 func (p *topicPlanner) checkRules(ctx context.Context, change plan.Change) []problem.Problem {
 	problems := p.cluster.Check(change)
-	dependsOnRate := func(found problem.Problem) bool { return found.Title == topicconfig.TitleLateDeletion }
+	dependsOnRate := func(found problem.Problem) bool { return found.Kind == problem.LateDeletion }
 	if change.Before == nil || !p.session.reporter.ShowsAdvice() || !slices.ContainsFunc(problems, dependsOnRate) {
 		return problems
 	}

@@ -101,7 +101,7 @@ func rejection(
 // rejectedError is a check of the provider that fails in the middle of a write.
 type rejectedError struct{ problem.Problem }
 
-func (e *rejectedError) Error() string { return e.Detail }
+func (e *rejectedError) Error() string { return e.Message() }
 
 // attributeOf returns the attribute or setting that an error response refers to.
 func attributeOf(response *kafka.Error, sent topicconfig.Alteration) string {

@@ -57,21 +57,17 @@ func block(text string) string {
 	return indented.String()
 }
 
-// wrap breaks a line. The parts of an indented command can still be pasted into a shell.
+// wrap breaks a line, unless it is indented. Terraform has the same rule, so that commands and code can be pasted.
 func wrap(line string) (parts []string) {
-	var indent, mark string
 	if strings.HasPrefix(line, " ") {
-		indent = "    "
-		if strings.Contains(line, ".sh ") {
-			mark = ` \`
-		}
+		return []string{line}
 	}
 
 	rest := []rune(line)
 	for len(rest) > blockColumns {
-		end := breakPoint(rest[:blockColumns-len(mark)+1])
-		parts = append(parts, string(rest[:end])+mark)
-		rest = []rune(indent + strings.TrimLeft(string(rest[end:]), " "))
+		end := breakPoint(rest[:blockColumns+1])
+		parts = append(parts, string(rest[:end]))
+		rest = []rune(strings.TrimLeft(string(rest[end:]), " "))
 	}
 	return append(parts, string(rest))
 }

@@ -6,11 +6,9 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
@@ -21,23 +19,33 @@ const (
 	messageBytes, allMessagesBytes = 2000, 7000
 )
 
-// cause is the message that stands for all with its title.
+// cause is the message that stands for all that are like it.
 type cause struct {
 	problem.Problem
 	others int
 }
 
-// quotedName is the part of a title that differs by topic.
-var quotedName = regexp.MustCompile(`"[^"]*"`)
+// likeness is equal for problems that one message can stand for.
+type likeness struct {
+	isError bool
+	kind    problem.Kind
+	title   string
+}
+
+// likenessOf groups problems by kind. Those without a kind are grouped by title, as Terraform does.
+func likenessOf(p problem.Problem) likeness {
+	like := likeness{isError: p.Severity == problem.Error, kind: p.Kind}
+	if p.Kind == problem.General {
+		like.title = p.Title
+	}
+	return like
+}
 
 // causes returns the errors, then the warnings about data loss, and then the others.
 func (p Plan) causes() []cause {
-	position := map[string]int{} // by quoted name
+	position := map[string]int{}
 	for i, t := range p.rankedTopics() {
-		position[`"`+t.Name+`"`] = i
-	}
-	kind := func(found problem.Problem) string {
-		return fmt.Sprint(found.Severity == problem.Error, quotedName.ReplaceAllString(found.Title, ""))
+		position[t.Name] = i
 	}
 
 	// The first of each kind is a full message, about the topic that matters most.
@@ -48,9 +56,9 @@ func (p Plan) causes() []cause {
 	var all []ranked
 	for _, found := range p.Problems {
 		all = append(all, ranked{found, []int64{
-			flag(found.Severity != problem.Error), flag(!plan.IsAboutLoss(found.Title)),
-			flag(strings.Contains(found.Detail, problem.SeeOtherError)),
-			int64(position[quotedName.FindString(found.Title+found.Detail)]),
+			flag(found.Severity != problem.Error), flag(!found.Kind.IsDataLoss()),
+			flag(found.IsRepetition),
+			int64(position[found.Subject]),
 		}})
 	}
 	slices.SortFunc(all, func(a, b ranked) int {
@@ -59,13 +67,13 @@ func (p Plan) causes() []cause {
 	all = slices.CompactFunc(all, func(a, b ranked) bool { return a.Title == b.Title && a.Detail == b.Detail })
 
 	var causes []cause
-	index := map[string]int{}
+	index := map[likeness]int{}
 	for _, found := range all {
-		if i, isKnown := index[kind(found.Problem)]; isKnown {
+		if i, isKnown := index[likenessOf(found.Problem)]; isKnown {
 			causes[i].others++
 			continue
 		}
-		index[kind(found.Problem)] = len(causes)
+		index[likenessOf(found.Problem)] = len(causes)
 		causes = append(causes, cause{Problem: found.Problem})
 	}
 	return causes
@@ -77,7 +85,7 @@ func (c cause) markdown() string {
 		label = "Error"
 	}
 
-	text := fmt.Sprintf("%s: %s\n%s", label, c.Title, c.Detail)
+	text := fmt.Sprintf("%s: %s\n%s", label, c.Title, c.Message())
 	shown := block(text)
 	for bytes := messageBytes; len(shown) > messageBytes; bytes /= 2 {
 		shown = block(clip(text, bytes))

@@ -40,7 +40,7 @@ func randomPlan(r *rand.Rand) (p report.Plan, losing int) {
 		t := report.Topic{Name: fmt.Sprintf("%0*d", length, i), IsDeleted: r.IntN(3) == 0}
 		if r.IntN(100) < lossPercent {
 			t.Toll, losing = plan.Toll{IsPossible: true, Bytes: r.Int64N(3) << 40}, losing+1
-			p.Problems = append(p.Problems, problem.Warnf("", fmt.Sprintf("Will be deleted: %q", t.Name), "Lost."))
+			p.Problems = append(p.Problems, problem.Warnf("", t.Name, "Lost.").About(problem.DeletesTopic, t.Name))
 		}
 
 		t.Before, t.After = topicconfig.Settings{}, topicconfig.Settings{}
@@ -96,7 +96,8 @@ func TestMarkdown_IsBoundedAndCountsEveryLoss_Slow(t *testing.T) {
 		}
 
 		for line := range strings.Lines(got) {
-			if strings.HasPrefix(line, "    ") && utf8.RuneCountInString(line) > 4+86+1 {
+			isProse := strings.HasPrefix(line, "    ") && line[4] != ' '
+			if isProse && utf8.RuneCountInString(line) > 4+86+1 {
 				t.Errorf("seed %d: too wide: %s", seed, line)
 			}
 		}

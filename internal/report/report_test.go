@@ -29,8 +29,10 @@ func TestMarkdown_ShowsEveryPartInOrder(t *testing.T) {
 		Server: "kafka:9093", TopicPrefix: "shop.", MayBeIncomplete: true,
 		Problems: []problem.Problem{
 			warning, warning,
-			problem.Warnf("", `Records will be deleted from topic "shop.few"`, "Few."),
-			problem.Warnf("", `Records will be deleted from topic "shop.many"`, "Many."),
+			problem.Warnf("", `Records will be deleted from topic "shop.few"`, "Few.").
+				About(problem.DeletesRecords, "shop.few"),
+			problem.Warnf("", `Records will be deleted from topic "shop.many"`, "Many.").
+				About(problem.DeletesRecords, "shop.many"),
 		},
 		Topics: []report.Topic{
 			{Name: "shop.state"},
@@ -149,7 +151,7 @@ func TestMarkdown_ShowsTheFullMessageOfACauseOnce(t *testing.T) {
 	t.Parallel()
 	var p report.Plan
 	for i := range 38 {
-		p.Problems = append(p.Problems, problem.Errorf("", "Full", `Topic "t%d" too. `+problem.SeeOtherError, i))
+		p.Problems = append(p.Problems, problem.Problem{Title: "Full", Detail: fmt.Sprint(i), IsRepetition: true})
 	}
 	p.Problems = append(p.Problems, problem.Errorf("", "Full", `Topic "z" is first.`))
 
@@ -159,14 +161,25 @@ func TestMarkdown_ShowsTheFullMessageOfACauseOnce(t *testing.T) {
 	}
 }
 
-func TestMarkdown_WrappedCommandCanBePasted(t *testing.T) {
+func TestMarkdown_CommandCanBePasted(t *testing.T) {
 	t.Parallel()
 	command := "  kafka-acls.sh --add --allow-principal User:terraform" + strings.Repeat(" --operation Describe", 6)
 	got := report.Plan{Problems: []problem.Problem{{Title: "Denied", Detail: command}}}.Markdown()
 
-	_, shown, _ := strings.Cut(got, "Denied\n")
-	joined := strings.Fields(strings.ReplaceAll(shown, "\\\n", ""))
-	if fmt.Sprint(joined) != fmt.Sprint(strings.Fields(command)) || strings.Count(shown, "\\\n") != 2 {
-		t.Error(shown)
+	if !strings.Contains(got, command+"\n") {
+		t.Error(got)
+	}
+}
+
+func TestMarkdown_IgnoresTheWordingOfMessages(t *testing.T) {
+	t.Parallel()
+	got := report.Plan{Topics: []report.Topic{{Name: "a"}, {Name: "b", IsDeleted: true}}, Problems: []problem.Problem{
+		problem.Warnf("", "A lock will be deleted", "No loss."),
+		problem.Warnf("", "Gone", `Unlike "b".`).About(problem.DeletesTopic, "a"),
+		problem.Warnf("", "Lost", `Unlike "a".`).About(problem.DeletesTopic, "b"),
+	}}.Markdown()
+
+	if !strings.Contains(got, "Lost\n    Unlike \"a\".\n    (and 1 more like this)\n\n    Warning: A lock") {
+		t.Error(got)
 	}
 }

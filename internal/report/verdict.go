@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
@@ -115,7 +114,7 @@ func (p Plan) describeOpenEnded() string {
 func describeWarnings(causes []cause) string {
 	var count int
 	for _, c := range causes {
-		if c.Severity != problem.Error && !plan.IsAboutLoss(c.Title) {
+		if c.Severity != problem.Error && !c.Kind.IsDataLoss() {
 			count++
 		}
 	}

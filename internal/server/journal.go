@@ -18,6 +18,21 @@ import (
 type Journal struct {
 	mu      sync.Mutex
 	outcome Outcome
+	// sources are the problems behind the diagnostics, because the protocol has no field for a kind or a subject.
+	sources map[diagnosticKey]problem.Problem
+}
+
+type diagnosticKey struct{ summary, detail string }
+
+// NoteSource tells the journal about a problem that is about to be sent as a diagnostic.
+func (j *Journal) NoteSource(p problem.Problem) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+
+	if j.sources == nil {
+		j.sources = map[diagnosticKey]problem.Problem{}
+	}
+	j.sources[diagnosticKey{shorten(p.Title), shorten(p.Message())}] = p
 }
 
 // Outcome is the content of a [Journal].
@@ -52,7 +67,12 @@ func (j *Journal) recordDiagnostic(d *tfprotov6.Diagnostic) {
 	if d.Severity == tfprotov6.DiagnosticSeverityError {
 		found.Severity = problem.Error
 	}
-	j.record(func(o *Outcome) { o.Problems = append(o.Problems, found) })
+
+	j.record(func(o *Outcome) {
+		source := j.sources[diagnosticKey{d.Summary, d.Detail}]
+		found.Kind, found.Subject, found.IsRepetition = source.Kind, source.Subject, source.IsRepetition
+		o.Problems = append(o.Problems, found)
+	})
 }
 
 // recordPlan notes whether a plan has changes. It compares values, because Terraform encodes them differently.

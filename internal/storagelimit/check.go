@@ -23,7 +23,7 @@ const (
 	howToOverride = "To apply anyway, set KAFKASTORAGE_ENFORCEMENT=warn."
 	howToRelax    = `Under enforcement = "strict", this is an error. To apply anyway, set ` +
 		"KAFKASTORAGE_ENFORCEMENT=error."
-	howToContinue = "If this plan also deletes or shrinks topics, apply that first.\n" + howToOverride
+	howToContinue = "If this plan also deletes or shrinks topics, apply that first."
 )
 
 // Checker turns the state of a ledger into diagnostics.
@@ -86,7 +86,8 @@ func (c Checker) checkStorage(b *booking) []problem.Problem {
 	found := problem.Problem{Severity: c.Enforcement.severity(), At: settingOf(b), Title: titleStorage}.Shared()
 	if b.unbounded && l.settings.HasCapacity() {
 		found.Title, found.Cause, found.Detail = titleUnbounded, "", describeUnbounded(l, b)
-		return withFooter(found, howToOverride)
+		found.Bypass = howToOverride
+		return []problem.Problem{found}
 	}
 
 	critical, status := mostCritical(l.storage)
@@ -101,7 +102,7 @@ func (c Checker) checkStorage(b *booking) []problem.Problem {
 	if c.Repeats.Claim(c.Subject, found) {
 		on := cmp.Or(own, critical)
 		found.Detail = describeExcess(l, on, l.grower(on, b, load.grows))
-		return withFooter(found, largestTopics(l, on)+"\n"+howToContinue)
+		return withFooter(found, largestTopics(l, on))
 	}
 	if own == nil {
 		return nil
@@ -144,13 +145,14 @@ func (c Checker) checkCount(b *booking, kind kind) []problem.Problem {
 	}
 
 	found.Detail = describeCount(c.Ledger, on, b)
-	return withFooter(found, largestTopics(c.Ledger, on)+"\n"+howToContinue)
+	return withFooter(found, largestTopics(c.Ledger, on))
 }
 
 // withFooter adds to an error what only an error needs: the other topics that are involved, and how to get past it.
-func withFooter(p problem.Problem, footer string) []problem.Problem {
+func withFooter(p problem.Problem, largest string) []problem.Problem {
 	if p.Severity == problem.Error {
-		p.Detail += "\n" + footer
+		p.Detail += "\n" + largest + "\n" + howToContinue
+		p.Bypass = howToOverride
 	}
 	return []problem.Problem{p}
 }

@@ -218,8 +218,9 @@ func TestCheck_WarnEnforcementNeverFails(t *testing.T) {
 		_, problems := s.cluster.plan(s.settings, s.changes...)
 
 		got, _ := verdict(problems)
+		offersBypass := func(p problem.Problem) bool { return strings.Contains(p.Message(), "To apply anyway") }
 		if strings.HasPrefix(got, "error") || (got == passes) != (s.want == passes) ||
-			strings.Contains(fmt.Sprint(problems), "To apply anyway") {
+			slices.ContainsFunc(problems, offersBypass) {
 			t.Errorf("%s: %+v", s.name, problems)
 		}
 	}

@@ -42,7 +42,7 @@ func CheckVisibility(
 		found.Detail += "\nTo count only your team's topics instead, set topic_prefix and its budget in storage_quota."
 	}
 	if enforcement.severity() == problem.Error {
-		found.Severity, found.Detail = problem.Error, found.Detail+"\n"+howToOverride
+		found.Severity, found.Bypass = problem.Error, howToOverride
 	}
 	return []problem.Problem{found}
 }

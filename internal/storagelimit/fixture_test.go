@@ -226,7 +226,7 @@ func (f *fixture) health(settings storagelimit.Settings) storagelimit.Health {
 // verdict is the first error, or else the first warning.
 func verdict(problems []problem.Problem) (verdict, detail string) {
 	if i := slices.IndexFunc(problems, func(p problem.Problem) bool { return p.Severity == problem.Error }); i >= 0 {
-		return "error: " + problems[i].Title, problems[i].Detail
+		return "error: " + problems[i].Title, problems[i].Message()
 	}
 	if len(problems) > 0 {
 		return "warning: " + problems[0].Title, problems[0].Detail

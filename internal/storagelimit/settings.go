@@ -5,7 +5,6 @@ package storagelimit
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
@@ -54,7 +53,7 @@ func (e Enforcement) Tighten(problems []problem.Problem) []problem.Problem {
 	problems = slices.Clone(problems)
 	for i, p := range problems {
 		if p.Severity == problem.Warning {
-			problems[i].Severity, problems[i].Detail = problem.Error, p.Detail+"\n"+howToRelax
+			problems[i].Severity, problems[i].Bypass = problem.Error, howToRelax
 		}
 	}
 	return problems
@@ -77,7 +76,6 @@ func (e Enforcement) Relax(problems []problem.Problem) []problem.Problem {
 		problems = slices.Clone(problems)
 		for i, p := range problems {
 			problems[i].Severity = max(p.Severity, problem.Warning)
-			problems[i].Detail = strings.TrimSuffix(p.Detail, "\n"+howToOverride)
 		}
 	case Strict, Error:
 	}

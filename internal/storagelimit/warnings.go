@@ -36,8 +36,8 @@ func (c Checker) warnOnce(title string, b *booking, on *constraint, describe fun
 	}
 
 	if c.Repeats.Claim(c.Subject, found) {
-		found.Detail = describe()
-		return withFooter(found, howToRelax)
+		found.Detail, found.Bypass = describe(), howToRelax
+		return []problem.Problem{found}
 	}
 	if b.demand.on(on).reason == unchanged {
 		return nil

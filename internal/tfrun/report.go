@@ -20,6 +20,8 @@ type Reporter struct {
 	phase    *Phase
 	changes  *ChangeLog
 	Repeats  problem.Repeats
+	// Observe, unless it is nil, receives each problem that becomes a diagnostic. Set it before the first call.
+	Observe func(problem.Problem)
 
 	failedRefresh sync.Map // set of the causes for which the refresh of a resource has returned an error
 }
@@ -55,7 +57,10 @@ func (r *Reporter) ReportPlan(
 	}))
 	for i := range shown {
 		if failed {
-			shown[i].Detail += r.changes.summary()
+			shown[i].Detail, shown[i].Bypass = shown[i].Message()+r.changes.summary(), ""
+		}
+		if r.Observe != nil {
+			r.Observe(shown[i])
 		}
 	}
 	return Diagnostics(shown, attribute)
@@ -68,9 +73,9 @@ func (r *Reporter) ShowsAdvice() bool { return r.settings.Advice && !r.phase.App
 func Diagnostics(problems []problem.Problem, attribute func(at string) path.Path) diag.Diagnostics {
 	var diags diag.Diagnostics
 	for _, p := range problems {
-		var d diag.Diagnostic = diag.NewWarningDiagnostic(p.Title, p.Detail)
+		var d diag.Diagnostic = diag.NewWarningDiagnostic(p.Title, p.Message())
 		if p.Severity == problem.Error {
-			d = diag.NewErrorDiagnostic(p.Title, p.Detail)
+			d = diag.NewErrorDiagnostic(p.Title, p.Message())
 		}
 		if p.At != "" {
 			d = diag.WithPath(attribute(p.At), d)

@@ -16,6 +16,7 @@ import (
 
 // advice is a substantial effect of valid settings that the user probably did not ask for.
 type advice struct {
+	kind        problem.Kind
 	title, text string
 	involved    keys
 	// extent measures the effect, so that a change which does not worsen it stays quiet.
@@ -40,7 +41,8 @@ func advise(c *check) {
 			continue
 		}
 		if earlier := rule(before); earlier == nil || found.extent > earlier.extent {
-			c.add(problem.Advice, found.title, found.involved, found.text)
+			c.add(problem.Problem{Severity: problem.Advice, Kind: found.kind, Title: found.title},
+				found.involved, found.text)
 		}
 	}
 }
@@ -78,7 +80,7 @@ func adviseLateDeletion(c *check) *advice {
 		involved = append(involved, SegmentBytes, CleanupPolicy, Throughput, Partitions)
 	}
 	return &advice{
-		title: TitleLateDeletion, extent: float64(active) / float64(retention),
+		kind: problem.LateDeletion, title: TitleLateDeletion, extent: float64(active) / float64(retention),
 		involved: involved,
 		text: fmt.Sprintf("has %s, so a segment can stay active for %s, and %s only starts after it rolls.%s",
 			cause, formatDuration(active), c.describe(RetentionMs),

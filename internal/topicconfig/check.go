@@ -121,21 +121,20 @@ type check struct {
 type keys []string
 
 func (c *check) errorf(title string, involved keys, format string, args ...any) {
-	c.add(problem.Error, title, involved, fmt.Sprintf(format, args...))
+	c.add(problem.Problem{Title: title}, involved, fmt.Sprintf(format, args...))
 }
 
 func (c *check) warnf(title string, involved keys, format string, args ...any) {
-	c.add(problem.Warning, title, involved, fmt.Sprintf(format, args...))
+	c.add(problem.Problem{Severity: problem.Warning, Title: title}, involved, fmt.Sprintf(format, args...))
 }
 
 // add reports a problem at the first of its keys that changes, or drops it if none does. The text continues a sentence
 // that starts with the topic's name.
-func (c *check) add(severity problem.Severity, title string, involved keys, text string) {
+func (c *check) add(found problem.Problem, involved keys, text string) {
 	i := slices.IndexFunc(involved, func(key string) bool { return c.Changed == nil || c.Changed[key] })
 	if i >= 0 {
-		c.problems = append(c.problems, problem.Problem{
-			Severity: severity, At: involved[i], Title: title, Detail: fmt.Sprintf("Topic %q %s", c.Topic, text),
-		})
+		found.At, found.Detail = involved[i], fmt.Sprintf("Topic %q %s", c.Topic, text)
+		c.problems = append(c.problems, found)
 	}
 }
 

@@ -131,7 +131,8 @@ func checkLocalRetention(c *check) {
 				d.local)
 		}
 
-		c.add(severity, title, keys{d.local, d.total, RemoteStorageEnable, RemoteLogCopyDisable},
+		c.add(problem.Problem{Severity: severity, Title: title},
+			keys{d.local, d.total, RemoteStorageEnable, RemoteLogCopyDisable},
 			fmt.Sprintf("has %s, which %s %s. Set %s to at most %s, or raise %s.%s",
 				c.describe(d.local), relation, c.describe(d.total), d.local, formatValue(d.local, maximum), d.total,
 				orderHint))
