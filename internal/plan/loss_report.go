@@ -36,26 +36,26 @@ func (l Loss) AffectsRecords(e Evidence) bool {
 	return !stored.isEmpty() && (l.deletesTopic || len(l.effects(lost)) > 0)
 }
 
-// Toll is what a loss deletes today. The zero Toll is nothing.
-type Toll struct {
+// LossAmount is what a loss deletes today. The zero LossAmount is nothing.
+type LossAmount struct {
 	// IsPossible is set unless the topic is known to have no record that is deleted.
 	IsPossible bool
 	// Bytes, of one copy, and Records are upper bounds. Each is 0 if it is unknown.
 	Bytes, Records int64
 }
 
-// Toll measures the loss.
-func (l Loss) Toll(e Evidence) Toll {
+// Amount measures the loss.
+func (l Loss) Amount(e Evidence) LossAmount {
 	stored, lost := l.measure(e.Stored, e.Offsets)
 	if l.deletesTopic {
 		lost = stored
 	}
 
-	toll := Toll{IsPossible: l.AffectsRecords(e)}
-	if isAmount := !l.compacts && !l.compactsSooner && len(l.leaderless) == 0; toll.IsPossible && isAmount {
-		toll.Bytes, toll.Records = lost.wholeBytes(), max(lost.records, 0)
+	amount := LossAmount{IsPossible: l.AffectsRecords(e)}
+	if isAmount := !l.compacts && !l.compactsSooner && len(l.leaderless) == 0; amount.IsPossible && isAmount {
+		amount.Bytes, amount.Records = lost.wholeBytes(), max(lost.records, 0)
 	}
-	return toll
+	return amount
 }
 
 func (l Loss) effects(lost volume) []string {

@@ -148,7 +148,7 @@ func (d *reservedStorageDataSource) rows(
 		if name := change.After.Name; !change.Empty() {
 			topics.noteChange(c, change)
 			if loss, loses := c.Loss(name, c.Result(change)); loses {
-				topics.noteToll(name, loss.Toll(checker.evidenceOf(ctx, name, loss)))
+				topics.noteLoss(name, loss.Amount(checker.evidenceOf(ctx, name, loss)))
 			}
 		}
 	}
@@ -156,7 +156,7 @@ func (d *reservedStorageDataSource) rows(
 	for _, name := range released {
 		if _, exists := c.Topics[name]; exists {
 			topics.noteDeletion(name)
-			topics.noteToll(name, c.Deletion(name).Toll(checker.contents(ctx, c, name, false)))
+			topics.noteLoss(name, c.Deletion(name).Amount(checker.contents(ctx, c, name, false)))
 		}
 	}
 	return topics.rows()

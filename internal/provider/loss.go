@@ -44,7 +44,7 @@ func (l *lossChecker) checkDeletion(ctx context.Context, c *clusterInfo, name st
 	evidence.Consumers = consumers
 
 	deletion := c.Deletion(name)
-	l.reported.noteToll(name, deletion.Toll(evidence))
+	l.reported.noteLoss(name, deletion.Amount(evidence))
 	if deletion.AffectsRecords(evidence) {
 		return deletion.Warn(evidence), sawRecords
 	}
@@ -114,7 +114,7 @@ func (l *lossChecker) checkSettings(
 	}
 
 	evidence := l.evidenceOf(ctx, name, loss)
-	l.reported.noteToll(name, loss.Toll(evidence))
+	l.reported.noteLoss(name, loss.Amount(evidence))
 	if loss.AffectsRecords(evidence) {
 		evidence.Consumers = l.client.Usage.Consumers(ctx, name)
 	}

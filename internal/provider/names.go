@@ -14,7 +14,7 @@ import (
 // in either order, which loses the records.
 //
 // Each resource therefore registers its names once, and a second registration of a name is an error.
-type nameUse struct{ records[nameRecord] }
+type nameUse struct{ byTopic[nameRecord] }
 
 // nameRecord is what has happened to one name.
 type nameRecord struct {

@@ -101,27 +101,27 @@ func (r *reportedTopics) noteSettings(
 
 		_, loses := c.Loss(name, after)
 		mayLose := plan.Change{After: plan.TopicSpec{Unknown: unknown}}.UnknownLossSetting() != ""
-		t.Toll.IsPossible = t.Toll.IsPossible || loses || mayLose
+		t.Loss.IsPossible = t.Loss.IsPossible || loses || mayLose
 	})
 }
 
 // noteDeletion records a deletion, which may delete records until that is measured.
 func (r *reportedTopics) noteDeletion(name string) {
-	r.update(name, func(t *report.Topic) { t.IsDeleted, t.Toll.IsPossible = true, true })
+	r.update(name, func(t *report.Topic) { t.IsDeleted, t.Loss.IsPossible = true, true })
 }
 
 // noteDeferred records a change about which nothing can be checked before the apply.
 func (r *reportedTopics) noteDeferred(name string, isNew, mayLose bool) {
 	r.update(name, func(t *report.Topic) {
-		t.IsDeferred, t.IsNew, t.Toll.IsPossible = true, t.IsNew || isNew, t.Toll.IsPossible || mayLose
+		t.IsDeferred, t.IsNew, t.Loss.IsPossible = true, t.IsNew || isNew, t.Loss.IsPossible || mayLose
 	})
 }
 
-// noteToll records what a change deletes. Of a topic's two resources, the larger amount counts.
-func (r *reportedTopics) noteToll(name string, toll plan.Toll) {
+// noteLoss records what a change deletes. Of a topic's two resources, the larger amount counts.
+func (r *reportedTopics) noteLoss(name string, amount plan.LossAmount) {
 	r.update(name, func(t *report.Topic) {
-		if cmp.Or(cmp.Compare(toll.Bytes, t.Toll.Bytes), cmp.Compare(toll.Records, t.Toll.Records)) >= 0 {
-			t.Toll = toll
+		if cmp.Or(cmp.Compare(amount.Bytes, t.Loss.Bytes), cmp.Compare(amount.Records, t.Loss.Records)) >= 0 {
+			t.Loss = amount
 		}
 	})
 }

@@ -26,7 +26,7 @@ type topicGuard struct {
 
 	// metricNames are the names of the planned topics, by [topicconfig.MetricName].
 	metricNames sync.Map
-	findings    records[findings]
+	findings    byTopic[findings]
 }
 
 // findings are the differences between a topic and its state that earlier calls have noticed.

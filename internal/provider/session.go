@@ -52,7 +52,7 @@ type session struct {
 	mu      sync.Mutex
 	cluster *clusterInfo
 
-	planned records[planned]
+	planned byTopic[planned]
 	pool    topicconfig.Pool[string] // for the settings in planned; only used during its updates
 }
 

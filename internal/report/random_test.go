@@ -39,7 +39,7 @@ func randomPlan(r *rand.Rand) (p report.Plan, losing int) {
 	for i := range upTo(10_000) {
 		t := report.Topic{Name: fmt.Sprintf("%0*d", length, i), IsDeleted: r.IntN(3) == 0}
 		if r.IntN(100) < lossPercent {
-			t.Toll, losing = plan.Toll{IsPossible: true, Bytes: r.Int64N(3) << 40}, losing+1
+			t.Loss, losing = plan.LossAmount{IsPossible: true, Bytes: r.Int64N(3) << 40}, losing+1
 			p.Problems = append(p.Problems, problem.Warnf("", t.Name, "Lost.").About(problem.DeletesTopic, t.Name))
 		}
 

@@ -43,9 +43,9 @@ func TestMarkdown_ShowsEveryPartInOrder(t *testing.T) {
 				Name: "shop.more", Before: topicconfig.Settings{"partitions": "6", "compression.type": "producer"},
 				After: topicconfig.Settings{"partitions": "12", "compression.type": "zstd"},
 			},
-			{Name: "shop.few", IsNew: true, IsDeleted: true, Toll: plan.Toll{IsPossible: true, Records: 1200}},
+			{Name: "shop.few", IsNew: true, IsDeleted: true, Loss: plan.LossAmount{IsPossible: true, Records: 1200}},
 			{
-				Name: "shop.many", Toll: plan.Toll{IsPossible: true, Bytes: 12 * gib},
+				Name: "shop.many", Loss: plan.LossAmount{IsPossible: true, Bytes: 12 * gib},
 				Before: topicconfig.Settings{"retention.ms": "1209600000", "retention.bytes": "-1"},
 				After:  topicconfig.Settings{"retention.ms": "86400000", "retention.bytes": "1073741824"},
 			},
@@ -114,7 +114,7 @@ The limit of the disks is scaled up to ´capacity_bytes´.
 func TestMarkdown_FirstLineIsEnoughToDecide(t *testing.T) {
 	t.Parallel()
 	one, failed := []report.Topic{{Name: "a"}}, []problem.Problem{{Title: "No"}}
-	losing := func(toll plan.Toll) []report.Topic { return []report.Topic{{Name: "a", Toll: toll}} }
+	losing := func(amount plan.LossAmount) []report.Topic { return []report.Topic{{Name: "a", Loss: amount}} }
 	enforced := storagelimit.Overview{IsEnforced: true}
 	exceeded := storagelimit.Overview{IsEnforced: true, IsExceeded: true}
 	budget := func(without, with int64) storagelimit.Overview {
@@ -135,8 +135,8 @@ func TestMarkdown_FirstLineIsEnoughToDecide(t *testing.T) {
 		{report.Plan{Topics: one, Storage: exceeded}, "exceeds the limit, which is not enforced"},
 		{report.Plan{Topics: one, Storage: exceeded, Problems: failed}, "**Rejected: 1 planned topic change does not"},
 		{report.Plan{Topics: one, Storage: enforced, Problems: failed}, "**Rejected by an error. There is 1 planned"},
-		{report.Plan{Topics: losing(plan.Toll{IsPossible: true})}, "and it may delete records.**"},
-		{report.Plan{Topics: losing(plan.Toll{IsPossible: true, Bytes: 1}), Problems: failed}, "it would delete"},
+		{report.Plan{Topics: losing(plan.LossAmount{IsPossible: true})}, "and it may delete records.**"},
+		{report.Plan{Topics: losing(plan.LossAmount{IsPossible: true, Bytes: 1}), Problems: failed}, "it would delete"},
 		{report.Plan{Topics: one, Storage: budget(1700, 1796)}, "The budget is expected at 88~% instead of 83~%;"},
 		{report.Plan{Topics: one, Storage: budget(1700, 1701)}, "at 83.1~% instead of 83.0~%; the limit is 90.0~%."},
 		{report.Plan{Topics: one, Storage: budget(1700, 1844)}, "at 90.04~% instead of 83.01~%; the limit is 89.99~%."},

@@ -70,7 +70,7 @@ func (p Plan) fillRow(fill storagelimit.Fill) string {
 		name += "<br>" + cellCode(clip(fill.Path, pathBytes))
 	}
 
-	percent, worst, limit := percentOf(fill, 1), "unknown", "none"
+	percent, worst, limit := percentFormat(fill, 1), "unknown", "none"
 	if !fill.IsOpenEnded {
 		worst = percent(fill.WorstCase)
 	}
@@ -80,9 +80,9 @@ func (p Plan) fillRow(fill storagelimit.Fill) string {
 	return row(name, percent(fill.Now), percent(fill.WithoutPlan), percent(fill.WithPlan), worst, limit)
 }
 
-// percentOf returns a function that formats bytes as a percentage of a fill's size. It adds decimals, up to three,
+// percentFormat returns a function that formats bytes as a percentage of a fill's size. It adds decimals, up to three,
 // until the size with the plan differs from that without it, and from the limit.
-func percentOf(fill storagelimit.Fill, decimals int) func(bytes int64) string {
+func percentFormat(fill storagelimit.Fill, decimals int) func(bytes int64) string {
 	const mostDecimals = 3
 	format := func(bytes int64) string {
 		share := big.NewRat(bytes, max(fill.Size, 1))

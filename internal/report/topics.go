@@ -27,7 +27,7 @@ type Topic struct {
 	IsDeferred bool
 	// Before and After have the attributes and settings that change. One that is not known yet is missing in After.
 	Before, After topicconfig.Settings
-	Toll          plan.Toll
+	Loss          plan.LossAmount
 }
 
 const (
@@ -44,7 +44,7 @@ func (p Plan) rankedTopics() []Topic {
 		growth := p.Storage.Topics[t.Name]
 		isUnknown := t.IsDeferred || growth.Certainty == storagelimit.OpenEnded
 		return []int64{
-			flag(t.Toll.IsPossible), t.Toll.Bytes, t.Toll.Records, flag(t.IsDeleted), flag(isUnknown), growth.Bytes,
+			flag(t.Loss.IsPossible), t.Loss.Bytes, t.Loss.Records, flag(t.IsDeleted), flag(isUnknown), growth.Bytes,
 		}
 	}
 	return slices.SortedFunc(slices.Values(p.Topics), func(a, b Topic) int {
@@ -83,7 +83,7 @@ func (p Plan) topicTables(topics []Topic, bytes int) string {
 
 func countTopics(topics []Topic) string {
 	text := units.Count(int64(len(topics)), "more topic")
-	losing := slices.IndexFunc(topics, func(t Topic) bool { return !t.Toll.IsPossible })
+	losing := slices.IndexFunc(topics, func(t Topic) bool { return !t.Loss.IsPossible })
 	if losing < 0 {
 		losing = len(topics)
 	}
@@ -171,11 +171,11 @@ func (t Topic) describeLoss() string {
 	}
 
 	switch {
-	case t.Toll.Bytes > 0:
-		return deletes + readable(t.Toll.Bytes)
-	case t.Toll.Records > 0:
-		return deletes + unbroken(units.Count(t.Toll.Records, "record"))
-	case t.Toll.IsPossible:
+	case t.Loss.Bytes > 0:
+		return deletes + readable(t.Loss.Bytes)
+	case t.Loss.Records > 0:
+		return deletes + unbroken(units.Count(t.Loss.Records, "record"))
+	case t.Loss.IsPossible:
 		return "may delete records"
 	}
 	return ""

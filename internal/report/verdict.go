@@ -50,10 +50,10 @@ func (p Plan) verdict() string {
 func (p Plan) losses(isRejected bool) string {
 	var possible, measured int
 	for _, t := range p.Topics {
-		if t.Toll.IsPossible {
+		if t.Loss.IsPossible {
 			possible++
 		}
-		if t.Toll.Bytes > 0 || t.Toll.Records > 0 {
+		if t.Loss.Bytes > 0 || t.Loss.Records > 0 {
 			measured++
 		}
 	}
@@ -82,7 +82,7 @@ func (p Plan) describeFill() string {
 	}
 
 	fill := p.Storage.Fills[0]
-	name, percent := "The fullest disk", percentOf(fill, 0)
+	name, percent := "The fullest disk", percentFormat(fill, 0)
 	if fill.IsBudget {
 		name = "The budget"
 	}
