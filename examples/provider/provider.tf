@@ -6,7 +6,7 @@ terraform {
   }
 }
 
-# Self-managed Apache Kafka: a plan fails if it would fill a disk beyond 85 %.
+# Self-managed Apache Kafka: a plan fails if it would fill a disk beyond 85%.
 provider "kafkastorage" {
   bootstrap_servers = ["kafka.example.com:9093"]
 

@@ -32,7 +32,7 @@ type RealOptions struct {
 	// Nodes is the number of brokers, by default 1. In KRaft, each is also a controller.
 	Nodes int
 	// Policy selects the reserved storage rule to enforce after [Real.SetCapacity]: "event_streams" (each partition
-	// counts once, 90 %), "kafka" (each replica counts, 85 %) or none. "min_insync" requires min.insync.replicas to be
+	// counts once, 90%), "kafka" (each replica counts, 85%) or none. "min_insync" requires min.insync.replicas to be
 	// 2, a rule that the provider does not know.
 	Policy string
 	// EventStreamsDefaults gives topics the defaults of an Event Streams instance.

@@ -63,10 +63,10 @@ func (l Loss) effects(lost volume) []string {
 	switch {
 	case !l.byTime() && !l.bySize() && !l.disablesTiering:
 	case l.gaps && l.byTime() && lost.isEmpty():
-		effects = append(effects, "deletes records older than "+units.ReadableMs(l.AgeMs()))
+		effects = append(effects, "deletes records older than "+units.FormatDuration(l.AgeMs()))
 	case l.gaps && l.byTime():
 		effects = append(effects,
-			"deletes records older than "+units.ReadableMs(l.AgeMs())+" or beyond retention.bytes")
+			"deletes records older than "+units.FormatDuration(l.AgeMs())+" or beyond retention.bytes")
 	case !lost.isEmpty():
 		effects = append(effects, lost.describeDeleted())
 	}

@@ -46,13 +46,13 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 	}{
 		{
 			"shorter", "", "retention.ms=86400000", 10 * gib, list(full),
-			"stores 10.0 GiB. With retention.ms = 86400000 (1 d), Kafka deletes up to 6.0 GiB of it. " +
+			"stores 10.0 GiB. With retention.ms = 86400000 (1 day), Kafka deletes up to 6.0 GiB of it. " +
 				`To keep the records, set "retention.ms" = "604800000".`,
 		},
 		{"shorter, nothing is that old", "", "retention.ms=86400000", 10 * gib, list(young), ""},
 		{
 			"shorter, sizes hidden", "", "retention.ms=86400000", -1, list(full),
-			"stores 1,000 records. With retention.ms = 86400000 (1 d), Kafka deletes up to 600 records.",
+			"stores 1,000 records. With retention.ms = 86400000 (1 day), Kafka deletes up to 600 records.",
 		},
 		{"shorter, offsets hidden", "", "retention.ms=86400000", 10 * gib, nil, "stores 10.0 GiB."},
 		{"shorter, offsets hidden", "", "retention.ms=86400000", 10 * gib, nil, "Kafka may delete records."},
@@ -64,7 +64,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		{"no longer forever", "retention.ms=-1", "retention.ms=604800000", 10 * gib, list(full), "6.0 GiB"},
 		{
 			"line removed", "retention.ms=-1", "", 10 * gib, list(full),
-			"With retention.ms = 604800000 (7 d, the cluster's default), Kafka deletes up to 6.0 GiB of it. " +
+			"With retention.ms = 604800000 (7 days, the cluster's default), Kafka deletes up to 6.0 GiB of it. " +
 				`To keep the records, set "retention.ms" = "-1".`,
 		},
 		{"line removed, default is longer", "retention.ms=5", "", 10 * gib, list(full), ""},
@@ -84,14 +84,14 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 
 		{
 			"compact removed", compact, "cleanup.policy=delete", 5 << 10, list(young),
-			"stores 5.0 KiB. With cleanup.policy = delete, Kafka deletes records older than 7 d. " +
+			"stores 5.0 KiB. With cleanup.policy = delete, Kafka deletes records older than 7 days. " +
 				`To keep the records, set "cleanup.policy" = "compact".`,
 		},
 		{"policy override removed", compact, "", 5, list(young), "cleanup.policy = delete (the cluster's default)"},
 		{"compact removed, limited", compact, "retention.bytes=1", 5, list(young), "or beyond retention.bytes"},
 		{"compact removed, kept", compact + " retention.ms=-1", "retention.ms=-1", 5, list(full), ""},
 		{"compact removed, empty", compact, "", 0, list(gone), ""},
-		{"delete added", compact, "cleanup.policy=compact,delete", 5, list(young), "older than 7 d"},
+		{"delete added", compact, "cleanup.policy=compact,delete", 5, list(young), "older than 7 days"},
 		{"delete removed", "cleanup.policy=compact,delete", compact, 5, list(full), ""},
 		{
 			"compact added", "", compact, 10 * gib, list(young),
@@ -101,7 +101,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 
 		{
 			"tiered, shorter", tiers, tiers + "retention.ms=86400000", 10 * gib, list(most),
-			"stores 40.0 GiB. With retention.ms = 86400000 (1 d), Kafka deletes up to 24.0 GiB",
+			"stores 40.0 GiB. With retention.ms = 86400000 (1 day), Kafka deletes up to 24.0 GiB",
 		},
 		{"tiered, smaller", tiers, tiers + "retention.bytes=10737418240", 10 * gib, list(most), "up to 30.0 GiB"},
 		{

@@ -10,7 +10,6 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
@@ -159,8 +158,8 @@ func adviseActiveSegment(c *Cluster, change Change) []problem.Problem {
 	return []problem.Problem{{
 		Severity: problem.Advice, Kind: problem.LateDeletion, At: "partitions", Title: topicconfig.TitleLateDeletion,
 		Detail: fmt.Sprintf("Topic %q needs %s to fill a segment at this throughput, and %s only deletes full ones. "+
-			"Its retention of %s comes on top. %s", change.After.Name, retention.FormatDuration(activeMs),
-			c.Platform.Title, retention.FormatDuration(retentionMs), fix),
+			"Its retention of %s comes on top. %s", change.After.Name, units.FormatDuration(activeMs),
+			c.Platform.Title, units.FormatDuration(retentionMs), fix),
 	}}
 }
 

@@ -37,7 +37,7 @@ func TestCheck_ServiceRules(t *testing.T) {
 			"Topic settings may have no effect on this platform", "cloud storage",
 		},
 		// 1 GiB takes 124 days at 100 B/s, and six days at 2,071 B/s.
-		{platform.ApsaraMQ, "abc", "", 300, 30000, outlive, "124 d 6 h"},
+		{platform.ApsaraMQ, "abc", "", 300, 30000, outlive, "124 days 6 hours"},
 		{platform.ApsaraMQ, "abc", "", 15, 30000, outlive, "at most 14,"},
 		{platform.ApsaraMQ, "abc", "", 14, 30000, "", ""},
 		{platform.ApsaraMQ, "abc", "", 1, 100, outlive, "No setting changes that"},

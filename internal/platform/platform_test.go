@@ -21,7 +21,7 @@ func TestNamed(t *testing.T) {
 		"kafka": 85, "event_streams": 90, "msk": 85, "msk_express": 85, "apsaramq": 85,
 	} {
 		if p, err := platform.Named(name); err != nil || p.Name != name || p.LimitPercent != limit {
-			t.Errorf("%s: %q with a limit of %d %%, %v", name, p.Name, p.LimitPercent, err)
+			t.Errorf("%s: %q with a limit of %d%%, %v", name, p.Name, p.LimitPercent, err)
 		}
 	}
 

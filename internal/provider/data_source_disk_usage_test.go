@@ -147,7 +147,7 @@ func TestDiskUsage_NamesATopicThatHasStoppedDeleting(t *testing.T) {
 	}
 }
 
-// The small disks are 38 % full, and the topic is going to keep 10.5 days on average instead of 4.
+// The small disks are 38% full, and the topic is going to keep 10.5 days on average instead of 4.
 func TestDocs_NightlyChecksNoticeTraffic(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -165,7 +165,7 @@ func TestDocs_NightlyChecksNoticeTraffic(t *testing.T) {
 		w.Apply(tftest.Success).Omits(t, "Warning")
 		w.Plan(tftest.NoChanges).Omits(t, "used_bytes")
 		fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 8e8, UsedBytes: 3e8, Topics: map[string]int64{"orders": 3e8}})
-		w.Apply(code).Contains(t, "Broker 0 is at 38 %, and reaches its limit of 85 % in about 5 days.",
+		w.Apply(code).Contains(t, "Broker 0 is at 38%, and reaches its limit of 85% in about 5 days.",
 			`Growing fastest: "orders"`)
 	}
 }

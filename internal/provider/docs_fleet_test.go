@@ -229,7 +229,7 @@ func TestDocs_FleetChecksTheDisks(t *testing.T) {
 
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 100 << 30, UsedBytes: 67 << 30})
 	f.step(tftest.Failure, "Plan")
-	f.report().Contains(t, "to 98 %. The limit is 85 %.")
+	f.report().Contains(t, "to 98%. The limit is 85%.")
 
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 100 << 30, UsedOn: map[int32]int64{1: 80 << 30}})
 	f.step(tftest.Success, "Plan")

@@ -18,7 +18,7 @@ import (
 
 const reservedStorageExamples = root + "examples/data-sources/kafkastorage_reserved_storage/"
 
-// Two modules take 40 % of a budget each, and other topics come and go. Their sizes never change.
+// Two modules take 40% of a budget each, and other topics come and go. Their sizes never change.
 func TestDocs_ModuleSizesItsTopicFromAShare(t *testing.T) {
 	t.Parallel()
 	const budget = 100 << 30

@@ -48,7 +48,7 @@ func withQuota(c cluster, platform string, capacity int64, more string) string {
 		fmt.Sprintf("platform = %q\n  storage_quota {\n    capacity_bytes = %d\n    %s\n  }", platform, capacity, more))
 }
 
-// eventStreams configures the provider for an Event Streams instance, of which 90 % may be reserved.
+// eventStreams configures the provider for an Event Streams instance, of which 90% may be reserved.
 func eventStreams(c cluster, capacity int64, more string) string {
 	return withQuota(c, "event_streams", capacity, more)
 }

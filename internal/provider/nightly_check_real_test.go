@@ -46,7 +46,7 @@ func TestRealNightlyCheck_NamesANewTopicHoursAhead(t *testing.T) {
 	})
 	values, problems := nightly(w)
 	expectBetween(t, values, "hours_until_limit", 4, 6)
-	problems.Contains(t, "is at 67 %", `Growing fastest: "new" by`, "The same cause affects brokers")
+	problems.Contains(t, "is at 67%", `Growing fastest: "new" by`, "The same cause affects brokers")
 	problems.Omits(t, "innocent")
 }
 
@@ -73,7 +73,7 @@ func TestRealNightlyCheck_NamesWhatHasFilledADisk(t *testing.T) {
 
 		values, problems := nightly(w)
 		expectBetween(t, values, "hours_until_limit", 0, 0)
-		problems.Contains(t, "above its limit of 85 %. Largest: \""+name+"\" 58.")
+		problems.Contains(t, "above its limit of 85%. Largest: \""+name+"\" 58.")
 		problems.Omits(t, "Growing")
 	}
 }
@@ -84,7 +84,7 @@ func TestRealNightlyCheck_SaysThatMonthsAreLeft(t *testing.T) {
 
 	values, problems := nightly(w)
 	expectBetween(t, values, "hours_until_limit", 290*24, 310*24)
-	problems.Contains(t, "is at 2 %, and reaches its limit of 85 % in about 10 months.")
+	problems.Contains(t, "is at 2%, and reaches its limit of 85% in about 10 months.")
 }
 
 // Each topic keeps a week, and has a month of records.

@@ -131,8 +131,8 @@ resource "kafkastorage_topic" "all" {
 	attribute := readReport(w.Plan(tftest.Changes).Text)
 	for _, report := range []tftest.Result{file.take(), attribute} {
 		report.Contains(t, "**7 planned topic changes fit, and 1 of them deletes records.**",
-			"--:|\n| `t6` | `retention.ms` 14 d → 2 d | **deletes up to 12.0 GiB** |")
-		if n := report.Count("14 d → 2 d | no growth |"); n != 6 {
+			"--:|\n| `t6` | `retention.ms` 14 days → 2 days | **deletes up to 12.0 GiB** |")
+		if n := report.Count("14 days → 2 days | no growth |"); n != 6 {
 			t.Errorf("%d other rows:\n%s", n, report.Text)
 		}
 	}
@@ -155,7 +155,7 @@ func TestReportFile_HasARowForEveryKindOfChange(t *testing.T) {
 	report := file.take()
 	report.Contains(t, "**6 planned topic changes pass without a storage check, and 1 of them may delete records.**",
 		"| `wider` | `partitions` 1 → 2 |", "| `state` | only in Terraform's state |", "| `again` | replaced |",
-		"| `later` | `retention.ms` 7 d → unknown | **may delete records**<br>not checked |",
+		"| `later` | `retention.ms` 7 days → unknown | **may delete records**<br>not checked |",
 		"| `tiers` | `remote.storage.enable` `false` → `true` |", "| (known after apply) | new | not checked |")
 	report.Omits(t, "`same`")
 }

@@ -162,7 +162,7 @@ resource "kafkastorage_topic" "name" {
 }
 `
 
-// The apply must check each topic before it creates it. 4 × 5020581888 bytes is 90 % of 22313697280.
+// The apply must check each topic before it creates it. 4 × 5020581888 bytes is 90% of 22313697280.
 func TestTopic_ChecksUnknownValuesDuringApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
@@ -216,7 +216,7 @@ func TestWholeNumbers(t *testing.T) {
 		"provider \"kafkastorage\" {\n  storage_quota {\n    capacity_bytes = 10 / 4\n    limit_percent = 87.5\n" +
 			"    disk_limit_percent = 0.85\n  }\n}\n" + topic("t", 1, ""): {
 			"storage_quota.capacity_bytes = 2.5.", "storage_quota.limit_percent = 87.5.",
-			"storage_quota.disk_limit_percent = 0.85 is a percentage: for 85 %, write 85.",
+			"storage_quota.disk_limit_percent = 0.85 is a percentage: for 85%, write 85.",
 		},
 		"resource \"kafkastorage_topic\" \"t\" {\n  name = \"t\"\n  partitions = 10 / 4\n  replication_factor = " +
 			"1e30\n}\n": {
@@ -457,7 +457,7 @@ func TestTopicAdvice_SuggestsSegmentMs(t *testing.T) {
 	advised := configured(`"retention.ms" = 259200000`) // 3 days, with the default segment.ms of 7 days
 	w.Write(advised + topic("inherits", 1, ""))
 	got := w.Plan(tftest.Changes)
-	got.Contains(t, "Warning: "+titleOutlives, "Set segment.ms to at most 259200000 (3 d)")
+	got.Contains(t, "Warning: "+titleOutlives, "Set segment.ms to at most 259200000 (3 days)")
 	got.Omits(t, `Topic "inherits"`, "similar warning")
 	w.Converge(advised)
 

@@ -141,7 +141,7 @@ func TestReplicationFactor_RespectsFreeSpaceAndCordons(t *testing.T) {
 		fake.SetDisks(disks)
 		w.ExpectError(topic("t", 1, "replication_factor = 3"), "Replication factor needs a cordoned broker", "broker 2")
 		if quota != "" {
-			w.ExpectError(topic("t", 1, "replication_factor = 2"), titleLimit, "would fill broker 1 to 108 %")
+			w.ExpectError(topic("t", 1, "replication_factor = 2"), titleLimit, "would fill broker 1 to 108%")
 		}
 
 		disks.Cordoned = nil

@@ -17,7 +17,7 @@ import (
 // 1 GiB + 512 MiB + 2 × 10 MiB × (1 GiB / 512 MiB + 1).
 const servicePartition = 1673527296
 
-// capacityFor returns the smallest capacity whose 90 % equals limit.
+// capacityFor returns the smallest capacity whose 90% equals limit.
 func capacityFor(limit int64) int64 {
 	n := new(big.Int).Mul(big.NewInt(limit), big.NewInt(100))
 	return n.Add(n, big.NewInt(89)).Quo(n, big.NewInt(90)).Int64()

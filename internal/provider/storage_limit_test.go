@@ -17,7 +17,7 @@ import (
 )
 
 // gibibyte sets 1 GiB of retention. With the Event Streams defaults, a partition then reserves 1673527296 bytes, and
-// three partitions are 90 % of 5578424320.
+// three partitions are 90% of 5578424320.
 const gibibyte = `config = { "retention.bytes" = 1073741824 }`
 
 // Each topic fits alone, but not both. Only the one that is planned second gets an error.
@@ -224,7 +224,7 @@ func TestStorageLimit_WarnsThatRecreationMayFail(t *testing.T) {
 	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleRecreationMayFail)
 }
 
-// Topics that the apply has already created must not count twice. 6 × 1673527296 is 90 % of 11156848640.
+// Topics that the apply has already created must not count twice. 6 × 1673527296 is 90% of 11156848640.
 func TestStorageLimit_NoDoubleCountingDuringApply(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())

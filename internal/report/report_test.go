@@ -74,7 +74,7 @@ func TestMarkdown_ShowsEveryPartInOrder(t *testing.T) {
 
 | topic | change | storage |
 |---|---|--:|
-| ´shop.many´ | ´retention.bytes´ no limit → 1~GiB<br>´retention.ms´ 14~d → 1~d | **deletes up to 12.0~GiB** |
+| ´shop.many´ | ´retention.bytes´ no limit → 1~GiB<br>´retention.ms´ 14~days → 1~day | **deletes up to 12.0~GiB** |
 | ´shop.few´ | replaced | **deletes 1,200~records**<br>+5~B |
 | ´shop.empty´ | deleted | is empty |
 | ´shop.open´ | new | unknown: no rate and no size limit |

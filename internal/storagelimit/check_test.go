@@ -90,7 +90,7 @@ func scenarios() []scenario {
 	// 850 B/s for 7 days are 490 MiB.
 	empty := small().with("a", timed(7), 0, 0)
 	raised := storagelimit.Proposal{Topic: "a", DeclaredRate: 85_000_000, KeepsSettings: true, RaisesRate: true}
-	add("declared rates count", empty, measured, rejected, `Topic "b" at 850 B/s would fill broker 0 to 112 %`,
+	add("declared rates count", empty, measured, rejected, `Topic "b" at 850 B/s would fill broker 0 to 112%`,
 		change("b", timed(7), 850), unchanged("a", 850))
 	add("a higher rate only warns", empty, measured, warned, `Topic "a"`, raised)
 	add("a rate declared beside tiered storage", empty, measured, rejected, `Topic "a"`,
@@ -102,7 +102,7 @@ func scenarios() []scenario {
 	add("allowance and estimate round alike", newFixture(3, 1001).idle("old", timed(7), 900), measured,
 		aboveLimit, "", change("new", timed(7), 0))
 	add("allowance used up", busy(270), measured, rejected, "", change("a", timed(7), 0), change("b", timed(7), 0))
-	add("no allowance at 95 %", busy(285), measured, rejected, "", change("new", timed(7), 0))
+	add("no allowance at 95%", busy(285), measured, rejected, "", change("new", timed(7), 0))
 
 	onePartition := topic(1, 1, 7*day, unlimited)
 	add("a partition larger than a disk", small(), reserved, rejected, "partitions = 3 and",
@@ -110,16 +110,16 @@ func scenarios() []scenario {
 	add("a rate too high for a disk", small(), measured, rejected, "partitions = 3,", change("new", onePartition, 850))
 	add("a size limit larger than a disk", busy(1), measured, mayFill, "may fill its size limit",
 		change("new", sized(1, 1, 500), 0))
-	add("autoscaling", small(), large, mayFill, "to 168 %", change("new", sized(1, 1, 500), 0))
-	add("four large partitions on three disks", small(), reserved, mayFill, "to 113 %",
+	add("autoscaling", small(), large, mayFill, "to 168%", change("new", sized(1, 1, 500), 0))
+	add("four large partitions on three disks", small(), reserved, mayFill, "to 113%",
 		change("a", sized(2, 1, 160), 0), change("b", sized(2, 1, 170), 0))
 	add("two that may share a disk", small(), reserved, mayFill, "",
 		change("a", sized(1, 1, 160), 0), change("b", sized(1, 1, 170), 0))
 
 	uneven := small().with("hot", sized(1, 1, 246), 0, 0).with("a", sized(1, 1, 6), 0, 0)
 	add("existing placement", uneven, reserved, rejected, "fill broker 0", change("a", sized(1, 1, 47), 0))
-	add("a disk at 95 %", uneven, reserved, passes, "", change("a", sized(1, 1, 31), 0))
-	add("a disk above 95 %", uneven, reserved, rejected, "97 %", change("a", sized(1, 1, 35), 0))
+	add("a disk at 95%", uneven, reserved, passes, "", change("a", sized(1, 1, 31), 0))
+	add("a disk above 95%", uneven, reserved, rejected, "97%", change("a", sized(1, 1, 35), 0))
 	add("a replica on every broker", uneven, reserved, rejected, "fill broker 0", change("new", sized(1, 3, 37), 0))
 	add("a broker to avoid", uneven, reserved, mayFill, "broker 0", change("new", sized(1, 2, 37), 0))
 	add("new replicas avoid their own broker", uneven, reserved, passes, "", change("hot", sized(1, 2, 246), 0))

@@ -87,7 +87,7 @@ func rowSize(bytes *big.Int) string {
 }
 
 func (l *Ledger) describeBudget() string {
-	return fmt.Sprintf("%d %% of %s", l.settings.LimitPercent, readable(l.settings.CapacityBytes))
+	return fmt.Sprintf("%d%% of %s", l.settings.LimitPercent, readable(l.settings.CapacityBytes))
 }
 
 // describeUncounted says how many topics are missing from the totals because their size is unknown.

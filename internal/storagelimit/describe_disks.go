@@ -53,13 +53,8 @@ func describeFurtherExcess(l *Ledger, on *constraint, b *booking) string {
 		b.topic.name, on, on.describeFill(&on.expected))
 }
 
-// describeFill rounds up, so that a disk above its limit never reads as the limit.
 func (c *constraint) describeFill(bytes *total) string {
-	percent := saturating.MulDiv(bytes.value(), 100, max(c.size, 1))
-	if bytes.exceeds(percentOf(c.size, percent)) {
-		percent = saturating.Add(percent, 1)
-	}
-	return units.Grouped(big.NewInt(percent)) + " %"
+	return units.FormatPercent(bytes.value(), c.size, 0)
 }
 
 // isScaled reports whether the limit of a disk assumes that it grows to its share of capacity_bytes.
@@ -68,9 +63,9 @@ func (c *constraint) isScaled() bool { return c.limit > percentOf(c.size, c.limi
 // describeLimit returns the limit as a percentage of the real size.
 func (c *constraint) describeLimit() string {
 	if !c.isScaled() {
-		return fmt.Sprintf("%d %%", c.limitPercent)
+		return fmt.Sprintf("%d%%", c.limitPercent)
 	}
-	return fmt.Sprintf("%s %% (%d %%, scaled up to capacity_bytes)",
+	return fmt.Sprintf("%s%% (%d%%, scaled up to capacity_bytes)",
 		units.Grouped(big.NewInt(saturating.MulDiv(c.limit, 100, c.size))), c.limitPercent)
 }
 
@@ -82,7 +77,7 @@ func describePurge(l *Ledger, on *constraint, bytes *total) string {
 
 	var thresholds []string
 	for _, storage := range l.cluster.Platform.Purging() {
-		thresholds = append(thresholds, fmt.Sprintf("%d %% (%s storage)", storage.Cleanup.PurgePercent, storage.Name))
+		thresholds = append(thresholds, fmt.Sprintf("%d%% (%s storage)", storage.Cleanup.PurgePercent, storage.Name))
 	}
 	return fmt.Sprintf(" %s deletes unexpired records from %s.", l.cluster.Platform.Title,
 		strings.Join(thresholds, " or "))
@@ -154,7 +149,7 @@ func describeSmallPlan(l *Ledger, on *constraint, b *booking) string {
 	fix := cmp.Or(strings.TrimSpace(describeOtherFiles(on)),
 		"Before you add more, lower the retention of topics that you manage, or ask for more storage.")
 	return fmt.Sprintf("Topic %q adds to %s, whose expected size is %s. The limit is %s, and this plan only passes "+
-		"because it adds at most %d %%.%s\n%s\n\n%s",
+		"because it adds at most %d%%.%s\n%s\n\n%s",
 		b.topic.name, on, on.describeFill(&on.expected), on.describeLimit(), smallPlanPercent,
 		describePurge(l, on, &on.expected), fix, figures(on))
 }

@@ -35,7 +35,7 @@ func diskScenarios() []scenario {
 		change("a", week(1, 2), 0))
 	add("no broker has room for a new replica", large().resize(1, 200*mib, 115*mib).resize(2, 200*mib, 90*mib),
 		measured,
-		rejected, "fill broker 2 to 95 %", change("a", week(1, 2), 0))
+		rejected, "fill broker 2 to 95%", change("a", week(1, 2), 0))
 	add("two new replicas share the room", large().placed("b", week(1, 1), 90*mib, 0), measured, passes, "",
 		change("a", week(1, 2), 0), change("b", week(1, 2), 0))
 	add("two new replicas need the same room", large().placed("b", week(1, 1), 90*mib, 0).resize(1, 200*mib, 115*mib),
@@ -49,29 +49,29 @@ func diskScenarios() []scenario {
 	largerFollower := disks().idle("a", week(1, 2), 10*mib).edit(func(f *fixture) {
 		f.Disks.Dirs[1].Replicas[measurement.Partition{Topic: "a"}] += 154 * mib
 	}).resize(1, 200*mib, 154*mib)
-	add("a follower stores more than its leader", largerFollower, budget, rejected, "fill broker 1 to 97 %",
+	add("a follower stores more than its leader", largerFollower, budget, rejected, "fill broker 1 to 97%",
 		change("new", kept(1, 3, 7*day, 29*mib), 0))
 
 	unequal := newFixture(3, 120*mib).resize(2, 360*mib, 0)
-	add("small disks count as small", unequal, budget, rejected, "fill broker 0 to 128 %",
+	add("small disks count as small", unequal, budget, rejected, "fill broker 0 to 128%",
 		change("new", kept(3, 3, 7*day, 50*mib), 0))
 	add("the disk limit is independent of the budget", disks(),
 		storagelimit.Settings{
 			CapacityBytes: 600 * mib, LimitPercent: 100, DiskLimitPercent: 70,
 			Enforcement: storagelimit.Error,
 		},
-		rejected, "The limit is 70 %", change("new", kept(3, 3, 7*day, 50*mib), 0))
+		rejected, "The limit is 70%", change("new", kept(3, 3, 7*day, 50*mib), 0))
 	add("a measured budget", disks(),
 		storagelimit.Settings{
 			CapacityBytes: 300 * mib, LimitPercent: 85, Accounting: storagelimit.Measured,
 			Enforcement: storagelimit.Error,
 		},
 		rejected, "fill capacity_bytes to", change("new", week(3, 3), 190))
-	add("a whole segment outlives the retention", disks(), measured, rejected, "to 110 %",
+	add("a whole segment outlives the retention", disks(), measured, rejected, "to 110%",
 		change("new", topic(3, 3, 7*day, unlimited, "segment.bytes=1073741824"), 190))
 	add("a cordoned directory takes nothing", disks().edit(func(f *fixture) { f.Disks.Dirs[2].Cordoned = true }),
 		budget,
-		rejected, "to 121 %", change("new", kept(3, 1, 7*day, 120*mib), 0))
+		rejected, "to 121%", change("new", kept(3, 1, 7*day, 120*mib), 0))
 
 	lagging := kept(3, 3, day, unlimited, "cleanup.policy=compact", fmt.Sprint("min.compaction.lag.ms=", 30*day))
 	add("compaction waits for its lag", disks(), measured, rejected, "", change("new", lagging, 100_000))
@@ -106,7 +106,7 @@ func diskScenarios() []scenario {
 	shared := disks().idle("a", week(1, 3), 8*mib).resize(0, 200*mib, 168*mib)
 	add("most of a disk is not topics", shared, measured, rejected, "Of the 176.0 MiB in use, 168.0 MiB are not topics",
 		change("new", week(3, 3), 35))
-	add("a small plan on such a disk", shared, measured, aboveLimit, "1 %.\nOf the 176.0 MiB in use",
+	add("a small plan on such a disk", shared, measured, aboveLimit, "1%.\nOf the 176.0 MiB in use",
 		change("new", kept(1, 3, day, unlimited), 1))
 
 	skewed := disks().with("a", kept(12, 3, 7*day, 15*mib), mib/2, 7*day).edit(func(f *fixture) {

@@ -46,7 +46,7 @@ func forecastScenarios() []scenario {
 	for weekday := range 7 {
 		week := slices.Repeat([]int64{15 << 10, 15 << 10, 15 << 10, 15 << 10, 15 << 10, 1536, 1536}, 2)
 		f := disks(500).written("a", kept(7), week[weekday:weekday+7]...).resize(0, 500*mib, 122*mib)
-		add(fmt.Sprint("the same verdict on day ", weekday), f, measured, rejected, "to 92 %", change("a", kept(30), 0))
+		add(fmt.Sprint("the same verdict on day ", weekday), f, measured, rejected, "to 92%", change("a", kept(30), 0))
 	}
 
 	weekdays := disks(500).written("a", kept(7), 9<<10, 9<<10, 9<<10, 9<<10, 9<<10, 0, 0).resize(0, 500*mib, 400*mib)
@@ -57,7 +57,7 @@ func forecastScenarios() []scenario {
 	add("a purged topic does not grow", streams, measured, passes, "", tiny)
 	add("a purged topic's new replica holds a segment", disks(200).resize(1, 200*mib, 130*mib).
 		resize(2, 200*mib, 130*mib).with("a", topic(1, 1, unlimited, unlimited, "segment.bytes=52428800"), 6*mib, 0).
-		offsets("a", streams.Offsets["a"][0]), measured, rejected, "to 90 %",
+		offsets("a", streams.Offsets["a"][0]), measured, rejected, "to 90%",
 		change("a", topic(1, 2, unlimited, unlimited, "segment.bytes=52428800"), 0))
 
 	young := disks(200).with("a", kept(7), 3*mib/2, hour/2)
@@ -91,18 +91,18 @@ func forecastScenarios() []scenario {
 	add("a suggestion allows for uneven racks", twoRacks, capacity(800*mib, 85), rejected, `"15728640"`,
 		change("new", limited(12, 3, 40), 0))
 
-	add("the worst case meets the real disk", disks(200), capacity(660*mib, 85), mayFill, "to 103 %",
+	add("the worst case meets the real disk", disks(200), capacity(660*mib, 85), mayFill, "to 103%",
 		change("new", limited(1, 1, 204), 0))
 	add("a scaled limit is named", disks(200), capacity(660*mib, 85), rejected,
-		"to 111 %. The limit is 104 % (95 %, scaled up to capacity_bytes)", change("new", limited(1, 1, 220), 0))
+		"to 111%. The limit is 104% (95%, scaled up to capacity_bytes)", change("new", limited(1, 1, 220), 0))
 	add("a team's budget scales no disk", newFixture(1, 50*gib).edit(func(f *fixture) { f.TopicPrefix = "n" }),
-		capacity(200*gib, 85), rejected, "to 290 %", change("new", limited(1, 1, 145<<10-1), 0))
+		capacity(200*gib, 85), rejected, "to 290%", change("new", limited(1, 1, 145<<10-1), 0))
 
 	steady := disks(200).written("a", kept(7), slices.Repeat([]int64{20 << 10}, 7)...)
 	add("only the segments grow", steady, measured, rejected, "the plan sets segment.bytes = 104857600 (100 MiB)",
 		change("a", kept(7, "segment.bytes=104857600"), 0))
 	add("a size limit says how long it keeps records", disks(200), measured, rejected,
-		`(80.0 MiB, which this rate fills in 1 d 22 h)`, change("new", kept(7), 500))
+		`(80.0 MiB, which this rate fills in 1 day 22 hours)`, change("new", kept(7), 500))
 
 	crowded := newFixture(4, 200*mib).idle("a", kept(7), 174*mib)
 	add("an empty broker has room", crowded, measured, rejected, "first reassign partitions",

@@ -52,7 +52,7 @@ func TestLedger_NinetyPercentRule(t *testing.T) {
 		_, peak := ledger.Totals()
 		got, _ := verdict(problems)
 		if percent := storagelimit.Percent(peak, test.capacity, 2); got != test.want || percent != test.percent {
-			t.Errorf("%+v: %q at %s %%", test, got, percent)
+			t.Errorf("%+v: %q at %s%%", test, got, percent)
 		}
 	}
 }

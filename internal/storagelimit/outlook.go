@@ -11,7 +11,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// outlookHours are the times at which the future is looked at: each of the first hours, and then in steps of 2 %.
+// outlookHours are the times at which the future is looked at: each of the first hours, and then in steps of 2%.
 var outlookHours = func() (hours []int64) {
 	for hour := int64(1); hour <= retention.HorizonMs/units.HourMs; hour += max(1, hour/50) {
 		hours = append(hours, hour)

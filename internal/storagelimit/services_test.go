@@ -49,7 +49,7 @@ func serviceScenarios() []scenario {
 	cautious.LimitPercent = 70
 
 	serverless := instance(92).on(platform.ApsaraMQServerless)
-	const deletes = "deletes unexpired records from 85 % (cloud storage) or 83 % (local storage)"
+	const deletes = "deletes unexpired records from 85% (cloud storage) or 83% (local storage)"
 	return []scenario{
 		// 300 active segments reach 1 GiB each, although three days of traffic are only 7.8 GB.
 		{"ApsaraMQ keeps active segments", instance(0), bought, cloud(300, 30_000), rejected, "set partitions = "},
@@ -64,7 +64,7 @@ func serviceScenarios() []scenario {
 		{"ApsaraMQ has no exception for small plans", instance(92), bought, cloud(3, 1), rejected, deletes},
 		{"ApsaraMQ deletes below a high limit", instance(88), lenient, cloud(3, 1), mayFill, deletes},
 		{"ApsaraMQ Serverless has no thresholds", serverless, bought, cloud(3, 1), aboveLimit, ""},
-		// Three days are 65 % of the disks, and four are 86 %. From 75 %, the service no longer waits for 04:00.
+		// Three days are 65% of the disks, and four are 86%. From 75%, the service no longer waits for 04:00.
 		{"ApsaraMQ cleans up sooner when full", instance(0), measured, cloud(3, 750_000), passes, ""},
 		{"ApsaraMQ cleans up daily", instance(0), cautious, cloud(3, 750_000), rejected, "add storage"},
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 )
 
-// The fleet has every kind of cleanup, and weekends on half of its topics. Each disk averages 78 %.
+// The fleet has every kind of cleanup, and weekends on half of its topics. Each disk averages 78%.
 func TestSimulation_ProblemsStayEmptyOnASteadyFleet_Slow(t *testing.T) {
 	t.Parallel()
 	const weeks = 4
@@ -71,13 +71,13 @@ func TestSimulation_HoursLeftMatchWhatHappens_Slow(t *testing.T) {
 		}
 	}
 
-	t.Logf("%d of %d are within 20 %%", right, cases)
+	t.Logf("%d of %d are within 20%%", right, cases)
 	if percent(right, cases) < 95 || cases < casesOr(t, 200)/3 {
-		t.Error("want 95 %, and a third of the clusters to count")
+		t.Error("want 95%, and a third of the clusters to count")
 	}
 }
 
-// newGrowingCluster has unequal disks, of which the fullest is 30 to 80 % full, and every kind of cleanup.
+// newGrowingCluster has unequal disks, of which the fullest is 30 to 80% full, and every kind of cleanup.
 func newGrowingCluster(r *rand.Rand) *world {
 	s := &sequence{world: &world{now: weekHours}, random: r}
 	for id := range pick[int64](r, 3, 4, 6) {

@@ -50,7 +50,7 @@ func TestSimulation_VerdictsMatchWhatHappens_Slow(t *testing.T) {
 
 	rejectedWithRoom := func(all tally) float64 { return all.verdicts[hadRoom].percent(withError) }
 	if rejectedWithRoom(damaged) > rejectedWithRoom(clean)+1 {
-		t.Error("damage rejects over 1 % more of the plans with clear room")
+		t.Error("damage rejects over 1% more of the plans with clear room")
 	}
 }
 
@@ -58,16 +58,16 @@ func checkVerdicts(t *testing.T, counts map[outcome]verdictCounts, sequences int
 	t.Helper()
 	roomy, overfills := counts[hadRoom], counts[filled].all()+counts[filledByBlindSpot].all()
 	if roomy.percent(withError) > 1 || roomy.percent(withWarning) > 5 {
-		t.Error("of the plans with clear room, more than 1 % are rejected or more than 5 % warned")
+		t.Error("of the plans with clear room, more than 1% are rejected or more than 5% warned")
 	}
 	if counts[filled].percent(silent) > 1 {
-		t.Error("of the overfills outside the blind spots, more than 1 % pass silently")
+		t.Error("of the overfills outside the blind spots, more than 1% pass silently")
 	}
 	if percent(counts[filled][silent]+counts[filledByBlindSpot][silent], overfills) > 30 {
-		t.Error("of all overfills, more than 30 % pass silently")
+		t.Error("of all overfills, more than 30% pass silently")
 	}
 	if counts[tooManyReplicas].percent(silent) > 1 { // the apply stops these when it chooses the brokers
-		t.Error("of the plans that exceed a partition limit, more than 1 % pass silently")
+		t.Error("of the plans that exceed a partition limit, more than 1% pass silently")
 	}
 	if counts[filled].all() < sequences/20 || counts[tooManyReplicas].all() == 0 || roomy.all() < sequences {
 		t.Error("too few plans exceed a limit, or too few have room")
@@ -166,7 +166,7 @@ const (
 	filled            outcome = "filled a disk"
 	filledByBlindSpot outcome = "filled a disk, but only with a blind spot"
 	tooManyReplicas   outcome = "exceeded a partition limit"
-	hadRoom           outcome = "measured: all disks stayed within 75 %"
+	hadRoom           outcome = "measured: all disks stayed within 75%"
 	other             outcome = "other"
 )
 
@@ -181,7 +181,7 @@ type sequence struct {
 
 func pick[T any](random *rand.Rand, values ...T) T { return values[random.IntN(len(values))] }
 
-// newSequence builds a cluster with unequal disks, of which the fullest is 25 to 70 % full, and 40 days of history.
+// newSequence builds a cluster with unequal disks, of which the fullest is 25 to 70% full, and 40 days of history.
 func newSequence(seed uint64) *sequence {
 	source := rand.NewPCG(45, seed)
 	s := &sequence{

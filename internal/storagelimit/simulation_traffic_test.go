@@ -54,7 +54,7 @@ var events = []struct {
 }
 
 // One disk has 3 to 30 topics that follow hourly counts, and a plan multiplies one retention by 2 to 4. The real peak
-// of the next 30 days is 50 to 125 % of the disk, so every overfill is a close one.
+// of the next 30 days is 50 to 125% of the disk, so every overfill is a close one.
 //
 // KAFKASTORAGE_TRAFFIC_FILE names a CSV file with one series in each line: a name, and the events of each hour from a
 // Monday at midnight on. Series whose names agree up to the first underscore count as one source. Without a
@@ -78,12 +78,12 @@ func TestSimulation_HourlyTraffic_Slow(t *testing.T) {
 					percent(got.unnoticed, got.overfills.all()),
 					bounds[kind].missed,
 				},
-				"plans with room are rejected":       {got.roomy.percent(withError), bounds[kind].rejected},
-				"nights under 75 % have an alarm":    {got.roomyNights.percent(), bounds[kind].roomyAlarms},
-				"nights at 75 to 82 % have an alarm": {got.nearNights.percent(), bounds[kind].nearAlarms},
+				"plans with room are rejected":      {got.roomy.percent(withError), bounds[kind].rejected},
+				"nights under 75% have an alarm":    {got.roomyNights.percent(), bounds[kind].roomyAlarms},
+				"nights at 75 to 82% have an alarm": {got.nearNights.percent(), bounds[kind].nearAlarms},
 			} {
 				if figure.got > figure.most {
-					t.Errorf("%.1f %% of the %s, more than %.1f %%", figure.got, name, figure.most)
+					t.Errorf("%.1f%% of the %s, more than %.1f%%", figure.got, name, figure.most)
 				}
 			}
 		})
@@ -143,9 +143,9 @@ func playTraffic(sources []trafficSource, kind, plans int) (result trafficResult
 }
 
 func (r trafficResult) String() string {
-	return fmt.Sprintf("%d overfills: %.1f %% silent, %.1f %% without a day's notice; "+
-		"%d under 75 %%: %.1f %% rejected, %.1f %% warned; "+
-		"alarms on %.1f %% of their nights, and %.1f %% at 75 to 82 %%",
+	return fmt.Sprintf("%d overfills: %.1f%% silent, %.1f%% without a day's notice; "+
+		"%d under 75%%: %.1f%% rejected, %.1f%% warned; "+
+		"alarms on %.1f%% of their nights, and %.1f%% at 75 to 82%%",
 		r.overfills.all(), r.overfills.percent(silent), percent(r.unnoticed, r.overfills.all()),
 		r.roomy.all(), r.roomy.percent(withError), r.roomy.percent(withWarning),
 		r.roomyNights.percent(), r.nearNights.percent())

@@ -88,7 +88,7 @@ func (s search) options() string {
 		options = append(options, option)
 	}
 	if key, ms, ok := s.retentionMs(); ok {
-		options = append(options, fmt.Sprintf(`%q = "%d" (%s)`, key, ms, units.ReadableMs(ms)))
+		options = append(options, fmt.Sprintf(`%q = "%d" (%s)`, key, ms, units.FormatDuration(ms)))
 	}
 	if key, bytes, ok := s.retentionBytes(b.state); ok && s.isSafe(key, bytes) {
 		options = append(options, s.bytesSetting(b.state, key, bytes))
@@ -111,7 +111,7 @@ func (s search) bytesSetting(state plan.State, key string, bytes int64) string {
 		if keptMs >= units.DayMs {
 			unit = units.HourMs
 		}
-		text += ", which this rate fills in " + units.ReadableMs(max(keptMs-keptMs%unit, unit))
+		text += ", which this rate fills in " + units.FormatDuration(max(keptMs-keptMs%unit, unit))
 	}
 	return fmt.Sprintf(`%q = "%d" (%s)`, key, bytes, text)
 }

@@ -6,6 +6,7 @@ package storagelimit
 import (
 	"fmt"
 	"math/big"
+	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
@@ -55,7 +56,9 @@ func (r Review) describeLimit() string {
 	case !r.Limit.Exists():
 		return "no limit"
 	case status == exceeded && on.kind == diskBytes:
-		return fmt.Sprintf("over the limit on %s (%s of %s)", on, on.describeFill(&on.expected), on.describeLimit())
+		// Configurations may parse the summary, so its percent signs keep the space that messages do not have.
+		fill := strings.ReplaceAll(on.describeFill(&on.expected)+" of "+on.describeLimit(), "%", " %")
+		return fmt.Sprintf("over the limit on %s (%s)", on, fill)
 	case r.Exceeded && excess.Sign() > 0:
 		return fmt.Sprintf("over the limit of %s by %s", limit, units.Readable(excess))
 	case r.Exceeded:

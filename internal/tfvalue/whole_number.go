@@ -23,7 +23,7 @@ import (
 // conversion, before any validator runs, with a message that blames the provider.
 type WholeNumber struct {
 	basetypes.Int64Type
-	// IsPercentage changes the advice for a fraction, which rounding would turn into 0 or 1 %.
+	// IsPercentage changes the advice for a fraction, which rounding would turn into 0 or 1%.
 	IsPercentage bool
 }
 

@@ -12,7 +12,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// Explain formats a setting for a message, as in "retention.ms = 604800000 (7 d)". Inherited values are marked as the
+// Explain formats a setting for a message, as in "retention.ms = 604800000 (7 days)". Inherited values are marked as the
 // cluster's default.
 func (s Settings) Explain(key string, isOverride bool) string {
 	text := cmp.Or(s[key], `""`)
@@ -38,7 +38,7 @@ func (s Settings) Readable(key string) string {
 	return readable(key, n)
 }
 
-// formatValue formats a value with its readable form, as in "604800000 (7 d)".
+// formatValue formats a value with its readable form, as in "604800000 (7 days)".
 func formatValue(key string, n int64) string {
 	text := strconv.FormatInt(n, 10)
 	if readable := readable(key, n); readable != "" {
@@ -67,8 +67,7 @@ func formatDuration(ms int64) string {
 	if ms > 1000*yearMs {
 		return "more than 1000 years"
 	}
-	parts := strings.Fields(units.ReadableMs(ms))
-	return strings.Join(parts[:min(len(parts), 4)], " ")
+	return units.FormatDuration(ms)
 }
 
 // formatSize formats bytes exactly if the result is short, and approximately otherwise.

@@ -23,14 +23,14 @@ const SecondsPerDay = DayMs / SecondMs
 
 // durationUnits lists the units of time, longest first.
 var durationUnits = []struct {
-	name string
-	ms   int64
+	name, word string
+	ms         int64
 }{
-	{"d", DayMs},
-	{"h", HourMs},
-	{"min", MinuteMs},
-	{"s", SecondMs},
-	{"ms", 1},
+	{"d", "day", DayMs},
+	{"h", "hour", HourMs},
+	{"min", "minute", MinuteMs},
+	{"s", "second", SecondMs},
+	{"ms", "millisecond", 1},
 }
 
 // ReadableMs formats milliseconds exactly: 2629800000 is "30 d 10 h 30 min". A negative value keeps its sign.
@@ -54,6 +54,23 @@ func ReadableMs(ms int64) string {
 		return "-" + text
 	}
 	return text
+}
+
+// FormatDuration formats milliseconds for a sentence, as in "30 days 10 hours". It only keeps the largest unit and the
+// one that follows it. The duration must not be negative.
+func FormatDuration(ms int64) string {
+	for i, span := range durationUnits[:len(durationUnits)-1] {
+		if ms < span.ms {
+			continue
+		}
+
+		text, next := Count(ms/span.ms, span.word), durationUnits[i+1]
+		if rest := ms % span.ms / next.ms; rest > 0 {
+			text += " " + Count(rest, next.word)
+		}
+		return text
+	}
+	return Count(ms, "millisecond")
 }
 
 func magnitude(n int64) uint64 {

@@ -75,3 +75,15 @@ func FuzzParseMs(f *testing.F) {
 		}
 	})
 }
+
+func TestFormatDuration(t *testing.T) {
+	t.Parallel()
+	for ms, want := range map[int64]string{
+		0: "0 milliseconds", 1500: "1 second 500 milliseconds", 3_600_000: "1 hour", 518_400_000: "6 days",
+		86_460_000: "1 day", 2_629_800_000: "30 days 10 hours",
+	} {
+		if got := units.FormatDuration(ms); got != want {
+			t.Errorf("%d: got %q, want %q", ms, got, want)
+		}
+	}
+}

@@ -1,4 +1,4 @@
-# ApsaraMQ for Kafka deletes full segments only: daily at 04:00, and sooner while its disk is 75 % full or more.
+# ApsaraMQ for Kafka deletes full segments only: daily at 04:00, and sooner while its disk is 75% full or more.
 data "kafkastorage_retention_timeline" "billing" {
   platform                    = "apsaramq"
   config                      = { "retention.ms" = 259200000 } # 72 hours

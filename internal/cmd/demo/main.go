@@ -60,7 +60,7 @@ func run(ctx context.Context, root string, out io.Writer) error {
 		return err
 	}
 
-	fmt.Fprintf(out, `An IBM Event Streams instance of 2 TiB has %d topics of %d teams. Topics may reserve 90 %% of it.
+	fmt.Fprintf(out, `An IBM Event Streams instance of 2 TiB has %d topics of %d teams. Topics may reserve 90%% of it.
 Another team plans three more, with the configuration in examples/quickstart.
 
 1. The plan is rejected before anything is changed

@@ -56,12 +56,12 @@ func drawDisks() string {
 		fmt.Fprintf(&svg, `<rect class="disk" x="%d" y="%d" width="%d" height="%d"/>`+"\n", x(0), y, x(100)-x(0),
 			height)
 		fmt.Fprintf(&svg, `<text x="10" y="%d">%s</text>`+"\n", y+17, disk.verdict)
-		fmt.Fprintf(&svg, `<text x="%d" y="%d">expected %d %%, worst case %d %%</text>`+"\n",
+		fmt.Fprintf(&svg, `<text x="%d" y="%d">expected %d%%, worst case %d%%</text>`+"\n",
 			x(0), y+height+16, end-disk.percents[3], end)
 	}
 
 	fmt.Fprintf(&svg, `<path class="limit" d="M%d %dV%d"/>`+"\n", x(limitPercent), top-20, top+2*step+height+6)
-	fmt.Fprintf(&svg, `<text class="end" x="%d" y="%d">limit: %d %%</text>`+"\n", x(limitPercent)-6, top-8,
+	fmt.Fprintf(&svg, `<text class="end" x="%d" y="%d">limit: %d%%</text>`+"\n", x(limitPercent)-6, top-8,
 		limitPercent)
 	fmt.Fprintf(&svg, `<text class="end" x="%d" y="%d">full</text>`+"\n", x(100), top-8)
 	return svg.String() + "</svg>\n"
