@@ -24,6 +24,7 @@ func (c *Cluster) Check(change Change) []problem.Problem {
 		checkReplicaCopy(c, change),
 		checkService(c, change),
 		checkDeclared(c, change),
+		checkTakenOver(c, change),
 	)
 	if change.After.Unknown["config"] {
 		return problems

@@ -11,7 +11,6 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
@@ -223,24 +222,4 @@ func (c Change) RejectRemovals() []problem.Problem {
 		}
 	}
 	return nil
-}
-
-// CheckAdopted names the overrides that an adopted topic loses. Terraform shows it as a new topic, without them.
-func (c *Cluster) CheckAdopted(change Change) []problem.Problem {
-	var entries []string
-	after := c.Result(change).Settings
-	for _, key := range change.Settings.Remove {
-		if own := change.Before.Settings[key]; !topicconfig.Equal(key, own, after[key]) {
-			entries = append(entries, fmt.Sprintf("%q = %q", key, own))
-		}
-	}
-	if len(entries) == 0 {
-		return nil
-	}
-
-	return []problem.Problem{
-		problem.Warnf("config", fmt.Sprintf("Existing topic loses settings: %q", change.After.Name),
-			"The topic already exists and will be adopted. To keep its overrides, add them to config:\n  %s",
-			strings.Join(entries, ", ")).About(problem.LosesSettings, change.After.Name),
-	}
 }

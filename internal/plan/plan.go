@@ -84,6 +84,12 @@ type TopicSpec struct {
 	BytesPerSecond int64
 }
 
+// lists reports whether config has a setting, even if its value is not known yet.
+func (t TopicSpec) lists(key string) bool {
+	_, isSet := t.Settings[key]
+	return isSet || t.Unknown[key]
+}
+
 // Change is the planned creation or update of a topic.
 type Change struct {
 	Before *TopicSpec // nil for a new topic
@@ -132,13 +138,15 @@ func (c *Cluster) Diff(before *TopicSpec, after TopicSpec) Change {
 		before = &filled
 	}
 
-	settings := topicconfig.Diff(prior, after.Settings)
-	stopsManaging := stopsManagingTiering(prior, after)
+	change, settings := Change{Before: before, After: after}, topicconfig.Diff(prior, after.Settings)
 	settings.Remove = slices.DeleteFunc(settings.Remove, func(key string) bool {
 		isUnknown := after.Unknown["config"] || after.Unknown[key]
-		return isUnknown || stopsManaging && isTieredStorageKey(key)
+		return isUnknown || change.leavesTiered() && isTieredStorageKey(key)
 	})
-	return Change{Before: before, After: after, Settings: c.withConsent(live, settings, after.MayDeleteRemote)}
+	settings.Remove = append(settings.Remove, c.takenOver(change)...)
+
+	change.Settings = c.withConsent(live, settings, after)
+	return change
 }
 
 // Shared returns a copy of the change whose settings are shared with equal ones, for keeping it in memory.

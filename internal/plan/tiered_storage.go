@@ -34,7 +34,7 @@ func (c *Cluster) DiffTieredStorage(
 	settings := topicconfig.Diff(prior, configured)
 	settings.Remove = slices.DeleteFunc(settings.Remove, func(key string) bool { return unknown[key] })
 	return TieredStorageChange{
-		Settings:        c.withConsent(live, settings, mayDeleteRemote),
+		Settings:        c.withConsent(live, settings, TopicSpec{MayDeleteRemote: mayDeleteRemote}),
 		Unknown:         unknown,
 		MayDeleteRemote: mayDeleteRemote,
 	}
@@ -88,41 +88,50 @@ func (c *Cluster) CheckTieredStorage(name string, live State, topic *Change,
 }
 
 // isTieredStorageKey reports whether a setting belongs to tiered storage. A topic resource manages these settings only
-// while its config lists remote.storage.enable. Removing that key leaves them unchanged, because disabling tiered
-// storage would delete the remote data.
+// while its config lists remote.storage.enable. Removing that key leaves those of a tiered topic unchanged, because
+// disabling tiered storage would delete the remote data.
 func isTieredStorageKey(key string) bool {
 	return slices.Contains(topicconfig.TieredKeys(), key) || slices.Contains(topicconfig.DeleteOnDisableKeys(), key)
 }
 
-// stopsManagingTiering reports whether remote.storage.enable is removed from a topic's config.
-func stopsManagingTiering(prior topicconfig.Settings, after TopicSpec) bool {
-	_, managed := prior[topicconfig.RemoteStorageEnable]
-	_, manages := after.Settings[topicconfig.RemoteStorageEnable]
-	return managed && !manages && !after.Unknown[topicconfig.RemoteStorageEnable]
+// takenOver returns the tiered storage overrides that a change removes because config begins to list
+// remote.storage.enable. They are not in the state, so Terraform's plan does not show them.
+func (c *Cluster) takenOver(change Change) []string {
+	const enable = topicconfig.RemoteStorageEnable
+	if change.Before == nil || change.Before.lists(enable) || !change.After.lists(enable) {
+		return nil
+	}
+
+	return slices.DeleteFunc(topicconfig.TieredKeys(), func(key string) bool {
+		_, isOverride := c.Topics[change.Before.Name].Overrides[key]
+		return !isOverride || change.Before.lists(key) || change.After.lists(key)
+	})
 }
 
 // leavesTiered reports whether tiered storage stays enabled although it is removed from config, which may surprise the
 // user.
 func (c Change) leavesTiered() bool {
-	return c.Before != nil && stopsManagingTiering(c.Before.Settings, c.After) &&
-		c.Before.Settings.IsTiered()
+	return c.Before != nil && c.Before.Settings.IsTiered() && !c.After.lists(topicconfig.RemoteStorageEnable)
 }
 
-// withConsent adds the platform's delete-on-disable flag to a change that disables tiered storage with the user's
-// consent. The cluster requires it in the same request (KIP-950; MSK Developer Guide, disabling tiered storage on a
-// topic). Kafka keeps the flag on the topic, so enabling tiered storage removes it, and the next disabling needs new
-// consent.
-func (c *Cluster) withConsent(live State, change topicconfig.Alteration, mayDeleteRemote bool) topicconfig.Alteration {
-	enable := change.Set[topicconfig.RemoteStorageEnable]
-	if topicconfig.Equal(topicconfig.RemoteStorageEnable, enable, "true") {
-		_, current := live.Overrides[topicconfig.RemoteLogDeleteOnDisable]
-		if _, isSet := change.Set[topicconfig.RemoteLogDeleteOnDisable]; current && !isSet {
-			change.Remove = append(change.Remove, topicconfig.RemoteLogDeleteOnDisable)
-		}
+// withConsent adds the platform's delete-on-disable flag to a change that disables the tiered storage of a tiered topic
+// with the user's consent. The cluster requires it in the same request (KIP-950; MSK Developer Guide, disabling tiered
+// storage on a topic). Kafka keeps the flag on the topic, so enabling tiered storage removes it, and the next disabling
+// needs new consent. A flag that the configuration lists is left as it is.
+func (c *Cluster) withConsent(live State, change topicconfig.Alteration, wanted TopicSpec) topicconfig.Alteration {
+	_, isSwitched := change.Set[topicconfig.RemoteStorageEnable]
+	if !isSwitched || change.Set.IsTiered() == live.Settings.IsTiered() {
 		return change
 	}
 
-	if !mayDeleteRemote || !topicconfig.Equal(topicconfig.RemoteStorageEnable, enable, "false") {
+	if change.Set.IsTiered() {
+		const key = topicconfig.RemoteLogDeleteOnDisable
+		if _, isLeftOver := live.Overrides[key]; isLeftOver && !wanted.lists(key) && !keysOf(change)[key] {
+			change.Remove = append(change.Remove, key)
+		}
+		return change
+	}
+	if !wanted.MayDeleteRemote {
 		return change
 	}
 
@@ -131,7 +140,12 @@ func (c *Cluster) withConsent(live State, change topicconfig.Alteration, mayDele
 		flag = tiers.DeleteOnDisable
 	}
 
-	change.Set = change.Set.Over(flag) // an explicit setting takes precedence
+	for key, value := range flag {
+		if !wanted.lists(key) {
+			change.Set[key] = value
+			change.Remove = slices.DeleteFunc(change.Remove, func(removed string) bool { return removed == key })
+		}
+	}
 	return change
 }
 

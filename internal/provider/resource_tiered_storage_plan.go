@@ -91,11 +91,9 @@ func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
 		return
 	}
 
-	both := p.session.planned.update(name, func(both *planned) {
-		both.tierKeys = append(both.tierKeys, topicconfig.RemoteStorageEnable)
-	})
 	live := c.Topics[name]
 	tiers := c.disableTieredStorage(live, p.state.DeleteRemoteData.ValueBool())
+	both := p.session.planned.update(name, func(both *planned) { both.tierKeys = ownedKeys(tiers) })
 	p.session.reported.noteSettings(c, name, tiers.Settings, nil)
 
 	problems := append(both.checkOwner(name), c.CheckTieredStorage(name, live, nil, tiers)...)
@@ -159,6 +157,16 @@ func (p *tieredStoragePlanner) planWithoutCluster(ctx context.Context) {
 
 func creates(topic *plan.Change) bool { return topic != nil && topic.Before == nil }
 
+// ownedKeys returns the settings that the topic's config cannot list beside this resource. The resource removes the
+// overrides of arguments that it omits, and sets or removes the deletion flag when it switches tiered storage.
+func ownedKeys(tiers plan.TieredStorageChange) []string {
+	keys := slices.Collect(maps.Keys(tieredAttributes))
+	if _, switches := tiers.Settings.Set[topicconfig.RemoteStorageEnable]; switches {
+		keys = append(keys, topicconfig.RemoteLogDeleteOnDisable)
+	}
+	return keys
+}
+
 // register computes the change and makes it visible to the topic's own resource.
 func (p *tieredStoragePlanner) register() (plan.TieredStorageChange, planned) {
 	live := p.cluster.Topics[p.config.topic()]
@@ -170,7 +178,7 @@ func (p *tieredStoragePlanner) register() (plan.TieredStorageChange, planned) {
 	configured, unknown := p.config.settings()
 	tiers := p.cluster.DiffTieredStorage(live, prior, configured, unknown, p.config.DeleteRemoteData.ValueBool())
 	return tiers, p.session.planned.update(p.config.topic(), func(both *planned) {
-		both.tierKeys = slices.AppendSeq(configured.Keys(), maps.Keys(unknown))
+		both.tierKeys = ownedKeys(tiers)
 		if len(unknown) == 0 && !tiers.Settings.Empty() {
 			both.tiers = &tiers
 		}
@@ -193,6 +201,9 @@ func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Chang
 	}
 	if !p.report(c.CheckTieredStorage(name, live, topic, tiers)) {
 		return
+	}
+	if p.state == nil && !creates(topic) {
+		p.report(c.CheckNewTieredStorage(name, tiers))
 	}
 	if len(tiers.Unknown) > 0 {
 		p.report(s.limiter.deferToApply(p.config.Topic, true))

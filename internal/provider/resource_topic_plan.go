@@ -359,7 +359,7 @@ func (p *topicPlanner) priorTopic() *plan.TopicSpec {
 // register makes the change visible to the other resources of the plan, and rejects conflicts with them.
 func (p *topicPlanner) register(change plan.Change) []problem.Problem {
 	var keys []string
-	for _, key := range topicconfig.TieredKeys() {
+	for _, key := range append(topicconfig.TieredKeys(), topicconfig.RemoteLogDeleteOnDisable) {
 		if _, ok := change.After.Settings[key]; ok || change.After.Unknown[key] {
 			keys = append(keys, key)
 		}

@@ -222,8 +222,9 @@ func (p planned) checkOwner(topic string) []problem.Problem {
 	for _, key := range p.topicKeys {
 		if slices.Contains(p.tierKeys, key) {
 			return []problem.Problem{problem.Errorf(key, "Tiered storage setting is managed by two resources",
-				"Topic %q has %s both in its config and in a kafkastorage_topic_tiered_storage. Keep only one.\n"+
-					"To manage it in config, replace the tiered storage resource with:\n"+
+				"Topic %q has %s in its config, but a kafkastorage_topic_tiered_storage also manages that setting, "+
+					"even if it omits the argument. Move the setting to that resource.\n"+
+					"To manage it in config instead, replace the tiered storage resource with:\n"+
 					"  removed {\n    from = kafkastorage_topic_tiered_storage.NAME\n"+
 					"    lifecycle {\n      destroy = false\n    }\n  }", topic, key)}
 		}

@@ -36,7 +36,10 @@ var (
 func checkClusterSupport(c *check) {
 	switch {
 	case c.predatesTiering():
-		overrides := slices.DeleteFunc(TieredKeys(), func(key string) bool { return !c.Overridden[key] })
+		isSwitchedOff := c.Version.AtLeast(3, 0) && !c.isTiered() // the brokers accept the settings, without effect
+		overrides := slices.DeleteFunc(TieredKeys(), func(key string) bool {
+			return !c.Overridden[key] || isSwitchedOff && key == RemoteStorageEnable
+		})
 		c.errorf("Kafka version does not support tiered storage", overrides,
 			"cannot use tiered storage, which requires Kafka 3.6 or later: this cluster runs %s. Remove the tiered "+
 				"storage settings, or upgrade the cluster.\nFor 2.8.2.tiered on Amazon MSK, set platform = \"msk\".",
