@@ -134,6 +134,8 @@ func TestDocs_FleetErrors(t *testing.T) {
 		{"5GiB", "5368709120", "orders.created: size needs a binary unit, as in 512MiB or 5GiB."},
 		{"7d", "a week", "orders.created: keep must be a duration such as 12h or 3d."},
 		{"7d", "7", "orders.created: keep must be a duration such as 12h or 3d."},
+		{"7d", "6m", "orders.created: in keep, m could mean minutes or months."},
+		{"[payments]", "payments, ledger", "orders.created: write several users as a list"},
 		{"50KiB", "fast", "orders.created: rate needs a binary unit, as in 200KiB."},
 		{"keep:", "kept:", "orders.created: unknown key kept. Use partitions, "},
 		{"orders.created:", "created: {size: 1GiB}\norders.created:", "created: the name must begin with orders."},

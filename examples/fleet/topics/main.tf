@@ -97,6 +97,14 @@ locals {
       local.size[name] != null || try(entry.size, null) == null ? "" : "size needs a binary unit, as in 512MiB or 5GiB.",
       local.rate[name] != null || try(entry.rate, null) == null ? "" : "rate needs a binary unit, as in 200KiB.",
       local.keep[name] != null || try(entry.keep, null) == null ? "" : "keep must be a duration such as 12h or 3d.",
+      can(regex("^\\s*\\d+\\s*m([^a-z]|$)", entry.keep)) ?
+      "in keep, m could mean minutes or months. Write minutes as in 6min, and months as in 180d." : "",
+
+      # YAML reads "a, b" as one name. Only a distinguished name, such as CN=a,O=b, may have separators.
+      anytrue([
+        for user in flatten([try(entry.producers, []), try(entry.consumers, [])]) :
+        can(regex("^[^=]*[,;\\s][^=]*$", user))
+      ]) ? "write several users as a list, as in [payments, ledger]." : "",
     ])
   }
 
