@@ -43,13 +43,14 @@ func (e *TimelineError) Unwrap() error { return e.reason }
 
 // TimelineDefaults supplies the values of omitted inputs.
 type TimelineDefaults struct {
-	Platform        platform.Platform
-	Settings        topicconfig.Settings // the effective configuration, or nil for the platform's defaults
-	Partitions      int64
-	BytesPerSecond  *int64 // the measured rate, or nil if unknown
-	Version         topicconfig.Version
-	CheckMs, TaskMs int64
-	DiskUsedPercent int64
+	Platform         platform.Platform
+	Settings         topicconfig.Settings // the effective configuration, or nil for the platform's defaults
+	Partitions       int64
+	ExistingReplicas int64  // 0 unless the topic exists
+	BytesPerSecond   *int64 // the measured rate, or nil if unknown
+	Version          topicconfig.Version
+	CheckMs, TaskMs  int64
+	DiskUsedPercent  int64
 }
 
 // Timeline is a parsed scenario. Its results use the time zone of the start input.
@@ -87,7 +88,7 @@ func ReadTimeline(attributes map[string]attr.Value, defaults TimelineDefaults) (
 	}
 
 	settings, rules := r.settings(defaults.Settings)
-	storage := r.storage(p, settings)
+	storage := r.storage(p, p.StorageOf(settings, defaults.ExistingReplicas))
 	start, stop := r.timestamp("start", time.Unix(0, 0).UTC()), r.timestamp("stop", time.Time{})
 	partitions := r.integer("partitions", max(1, defaults.Partitions), 1)
 	s := retention.Scenario{
@@ -95,7 +96,7 @@ func ReadTimeline(attributes map[string]attr.Value, defaults TimelineDefaults) (
 		Start: start.UnixMilli(), TieredFrom: r.timestamp("tiered_from", start).UnixMilli(),
 		CheckMs: defaults.CheckMs, TaskMs: defaults.TaskMs,
 		Cleanup: storage.Cleanup, DiskUsedPercent: r.diskUsage(p, storage.Cleanup, defaults.DiskUsedPercent),
-		FixedSegmentMs: !p.Allows(settings, topicconfig.SegmentMs),
+		FixedSegmentMs: !p.Allows(storage, topicconfig.SegmentMs),
 	}
 	if r.isSet("throughput_bytes_per_second") {
 		s.BytesPerSecond = max(1, r.integer("throughput_bytes_per_second", 0, 1)/partitions)
@@ -159,9 +160,9 @@ func (r *timelineReader) settings(base topicconfig.Settings) (topicconfig.Settin
 	return settings, rules
 }
 
-func (r *timelineReader) storage(p platform.Platform, settings topicconfig.Settings) platform.Storage {
+func (r *timelineReader) storage(p platform.Platform, inferred platform.Storage) platform.Storage {
 	if !r.isSet("storage_type") {
-		return p.StorageOf(settings)
+		return inferred
 	}
 
 	storage, err := p.StorageNamed(r.text("storage_type", ""))

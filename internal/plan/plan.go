@@ -245,7 +245,7 @@ func (c *Cluster) SuggestedRetention(topic State, fits func(key string, bytes in
 	if key == topicconfig.LocalRetentionBytes && total >= 0 {
 		bytes = min(bytes, c.Platform.Tiers.MaxLocalRetention(total))
 	}
-	bytes, ok = c.Platform.Suggestion(topic.Settings, key, bytes)
+	bytes, ok = c.Platform.Suggestion(c.StorageOf(topic), key, bytes)
 	return key, bytes, ok && bytes >= 0
 }
 
@@ -256,6 +256,11 @@ func (s State) reservationInput() reservation.Input {
 		ReplicationFactor: max(s.ReplicationFactor, 1),
 		Settings:          s.Settings,
 	}
+}
+
+// StorageOf returns the kind of storage that a topic has, or that a new topic gets.
+func (c *Cluster) StorageOf(topic State) platform.Storage {
+	return c.Platform.StorageOf(topic.Settings, topic.MaxReplicas)
 }
 
 // Scenario returns the retention rules of a topic on this cluster's disks, without any traffic. Settings that cannot be
@@ -269,7 +274,7 @@ func (c *Cluster) Scenario(topic State) (scenario retention.Scenario, compactsOn
 	scenario = retention.Scenario{
 		Rules: rules, Version: c.Capabilities.Version, CheckMs: c.Capabilities.CheckIntervalMs,
 		TaskMs:  c.Capabilities.TaskIntervalMs,
-		Cleanup: c.Platform.StorageOf(topic.Settings).Cleanup, DiskUsedPercent: c.DiskUsedPercent,
+		Cleanup: c.StorageOf(topic).Cleanup, DiskUsedPercent: c.DiskUsedPercent,
 	}
 	if purges := scenario.Cleanup.PurgePercent; purges > 0 { // a projection has room for all unexpired records
 		scenario.DiskUsedPercent = min(scenario.DiskUsedPercent, purges-1)

@@ -25,7 +25,9 @@ func checkService(c *Cluster, change Change) []problem.Problem {
 	return slices.Concat(
 		checkServiceName(c.Platform, change),
 		checkServiceCounts(c.Platform, change),
-		checkServiceSettings(c.Platform, change),
+		checkAllowedSettings(c.Platform, change),
+		checkSettingRanges(c.Platform, change),
+		checkFixedSettings(c.Platform, change),
 		checkStorageSettings(c, change),
 		checkStorageReplicas(c, change),
 		adviseActiveSegment(c, change),
@@ -69,24 +71,48 @@ func checkServiceCounts(p platform.Platform, change Change) []problem.Problem {
 	return problems
 }
 
-func checkServiceSettings(p platform.Platform, change Change) []problem.Problem {
-	var problems []problem.Problem
-	name, rules := change.After.Name, p.Topics
+// checkAllowedSettings gives one warning for all settings, because Terraform only shows the first of a title.
+func checkAllowedSettings(p platform.Platform, change Change) []problem.Problem {
+	forbidden := slices.DeleteFunc(change.Settings.Set.Keys(), p.Topics.Allows)
+	if len(forbidden) == 0 {
+		return nil
+	}
 
-	for _, key := range change.Settings.Set.Keys() {
-		if !rules.Allows(key) {
-			fix := "Remove the setting."
-			if topicKey, value, _ := topicconfig.TopicKey(key, change.Settings.Set[key]); rules.Allows(topicKey) {
-				fix = fmt.Sprintf("Use %q = %q instead.", topicKey, value)
-			}
-			problems = append(problems, problem.Warnf(key, "Topic setting is not allowed on this platform",
-				"Topic %q sets %q, but the documentation of %s only allows %s. %s",
-				name, key, p.Title, strings.Join(rules.Keys(), ", "), fix))
-		} else if invalid := rules.Check(key, change.Settings.Set[key]); invalid != nil {
-			problems = append(problems, problem.Warnf(key, "Topic setting is out of range on this platform",
-				"Topic %q has a value outside the range that %s documents: %v.", name, p.Title, invalid))
+	fix := fmt.Sprintf("Remove %s.", strings.Join(forbidden, ", "))
+	for _, key := range forbidden {
+		if topicKey, value, _ := topicconfig.TopicKey(key, change.Settings.Set[key]); p.Topics.Allows(topicKey) {
+			fix += fmt.Sprintf(" Use %q = %q instead of %s.", topicKey, value, key)
 		}
 	}
+	return []problem.Problem{problem.Warnf(forbidden[0], "Topic setting is not allowed on this platform",
+		"Topic %q has %s that %s does not allow. %s\nThe service's documentation only lists %s.",
+		change.After.Name, units.Count(int64(len(forbidden)), "setting"), p.Title, fix,
+		strings.Join(p.Topics.Keys(), ", "))}
+}
+
+// checkSettingRanges gives one warning for all settings, like [checkAllowedSettings].
+func checkSettingRanges(p platform.Platform, change Change) []problem.Problem {
+	var keys, reasons []string
+	for _, key := range change.Settings.Set.Keys() {
+		if !p.Topics.Allows(key) {
+			continue
+		}
+		if invalid := p.Topics.Check(key, change.Settings.Set[key]); invalid != nil {
+			keys, reasons = append(keys, key), append(reasons, invalid.Error())
+		}
+	}
+	if len(keys) == 0 {
+		return nil
+	}
+
+	return []problem.Problem{problem.Warnf(keys[0], "Topic setting is out of range on this platform",
+		"Topic %q has a value outside the range that %s documents: %s.",
+		change.After.Name, p.Title, strings.Join(reasons, "; "))}
+}
+
+func checkFixedSettings(p platform.Platform, change Change) []problem.Problem {
+	var problems []problem.Problem
+	name, rules := change.After.Name, p.Topics
 
 	changed := keysOf(change.Settings)
 	for _, key := range rules.OnlyAtCreation {
@@ -101,7 +127,7 @@ func checkServiceSettings(p platform.Platform, change Change) []problem.Problem 
 
 // checkStorageSettings is only for new topics, because the storage of an existing one may have been chosen elsewhere.
 func checkStorageSettings(c *Cluster, change Change) []problem.Problem {
-	storage := c.Platform.StorageOf(c.Result(change).Settings)
+	storage := c.StorageOf(c.Result(change))
 	if change.Before != nil || storage.IsConfigurable || change.After.Unknown[topicconfig.CleanupPolicy] {
 		return nil
 	}
@@ -121,7 +147,7 @@ func checkStorageSettings(c *Cluster, change Change) []problem.Problem {
 
 // checkStorageReplicas is only for new topics, like [checkStorageSettings].
 func checkStorageReplicas(c *Cluster, change Change) []problem.Problem {
-	storage, factor := c.Platform.StorageOf(c.Result(change).Settings), change.After.ReplicationFactor
+	storage, factor := c.StorageOf(c.Result(change)), change.After.ReplicationFactor
 	if change.Before != nil || !change.Known() || storage.ReplicationFactor == 0 ||
 		factor == storage.ReplicationFactor {
 		return nil

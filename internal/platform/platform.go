@@ -133,14 +133,18 @@ func (p Platform) FixedReplicationFactor() int64 {
 }
 
 // StorageOf returns the storage of a topic with the given settings. Kafka's protocol does not report it, so it is the
-// first kind that can hold such a topic.
-func (p Platform) StorageOf(settings topicconfig.Settings) Storage {
+// first kind that can hold such a topic. existingReplicas is the replication factor in the metadata, or 0 for a new
+// topic, whose storage does not depend on the factor that it asks for.
+func (p Platform) StorageOf(settings topicconfig.Settings, existingReplicas int64) Storage {
 	if len(p.Storages) == 0 {
 		return Storage{Compacts: true, IsConfigurable: true}
 	}
 
 	policy, _ := settings.Policy()
-	i := slices.IndexFunc(p.Storages, func(s Storage) bool { return s.Compacts || !policy.Compact })
+	i := slices.IndexFunc(p.Storages, func(s Storage) bool {
+		allowsReplicas := s.ReplicationFactor == 0 || existingReplicas <= s.ReplicationFactor
+		return allowsReplicas && (s.Compacts || !policy.Compact)
+	})
 	return p.Storages[max(i, 0)]
 }
 
@@ -180,9 +184,9 @@ func (p Platform) Purging() []Storage {
 
 // Suggestion returns the largest value up to n that a message may suggest for a setting of a topic, or false if there
 // is none.
-func (p Platform) Suggestion(settings topicconfig.Settings, key string, n int64) (int64, bool) {
+func (p Platform) Suggestion(storage Storage, key string, n int64) (int64, bool) {
 	switch {
-	case !p.StorageOf(settings).IsConfigurable:
+	case !storage.IsConfigurable:
 		return 0, false
 	case p.Topics == nil:
 		return n, true
@@ -191,7 +195,7 @@ func (p Platform) Suggestion(settings topicconfig.Settings, key string, n int64)
 }
 
 // Allows reports whether a message may suggest changing a setting of a topic.
-func (p Platform) Allows(settings topicconfig.Settings, key string) bool {
-	_, ok := p.Suggestion(settings, key, math.MaxInt64)
+func (p Platform) Allows(storage Storage, key string) bool {
+	_, ok := p.Suggestion(storage, key, math.MaxInt64)
 	return ok
 }

@@ -100,6 +100,7 @@ func (d *retentionTimelineDataSource) readDefaults(
 
 	if isLive {
 		defaults.Settings, defaults.Partitions = live.Effective().Over(c.NewTopic.Settings), live.Partitions
+		defaults.ExistingReplicas = live.MaxReplicas
 		if tfvalue.IsNull(inputs["throughput_bytes_per_second"]) {
 			usage := c.usage(ctx)
 			defaults.BytesPerSecond = usage.of(name).BytesPerSecond

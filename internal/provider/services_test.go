@@ -121,6 +121,46 @@ output "summary" {
 }`).Contains(t, "while its disk is 92 % full")
 }
 
+// Local storage rolls segments by time, whereas cloud storage would fill 36 segments of 1 GiB on each broker.
+func TestApsaraMQ_ReplicatedTopicHasLocalStorage(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.CreateTopic(t, "orders", 18, map[string]string{"retention.ms": "43200000"})
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 20 << 30})
+	w := limitedWorkspace(t, fake, "apsaramq", fmt.Sprint("capacity_bytes = ", 60<<30))
+
+	w.ExpectPlan(topic("orders", 36, "throughput_bytes_per_second = 10000\n"+`config = { "retention.ms" = 43200000 }`),
+		"1 to add").Omits(t, titleMayRunOut)
+	w.ApplyConfig(timelineSummary(`topic = "orders"`)).Contains(t, "a segment stays active for 7 d")
+}
+
+func timelineSummary(arguments string) string {
+	return `data "kafkastorage_retention_timeline" "t" { ` + arguments + " }\n" +
+		`output "summary" { value = data.kafkastorage_retention_timeline.t.summary }`
+}
+
+func TestApsaraMQ_TranslatesRetentionHours(t *testing.T) {
+	t.Parallel()
+	const config, fix = `config = { "retention.hours" = 720 }`, `"retention.ms" = "2592000000"`
+	w := tftest.WithProvider(t, onPlatform(kafkatest.StartFake(t, tieredFake()), "apsaramq"))
+
+	w.Write(topic("orders", 1, config))
+	w.Run("plan", "-no-color").Contains(t, fix)
+	w.ExpectError(timelineSummary(config), "Retention timeline cannot be computed", fix)
+}
+
+func TestMSKExpress_NamesAllForbiddenSettingsAtOnce(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), `platform = "msk_express"`))
+
+	got := w.ExpectPlan(
+		configured(tieredOn+`, "min.insync.replicas" = 2, "segment.bytes" = 536870912, "segment.ms" = 86400000`),
+		"Remove min.insync.replicas, remote.storage.enable, segment.bytes, segment.ms.")
+
+	got.Omits(t, "similar warning", localKey)
+}
+
 // runServiceExample creates a topic through the provider block of a service's guide, with its way to authenticate.
 func runServiceExample(t *testing.T, block string) {
 	options, usesAPIKey := tieredFake(), strings.Contains(block, "KAFKASTORAGE_SASL_PASSWORD")

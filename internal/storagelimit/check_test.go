@@ -50,7 +50,7 @@ func scenarios() []scenario {
 	add("a first size limit passes", filled, reserved, passes, "", change("old", sized(3, 1, 100), 0))
 	add("a large first size limit warns", filled, reserved, tooLarge, "", change("old", sized(3, 1, 900), 0))
 	add("longer at an unknown rate", unread, reserved, unknown, "cannot be read", change("old", timed(9), 0))
-	add("new without a size limit", filled, reserved, unbounded, `"13631488"`, change("new", timed(1), 0))
+	add("new without a size limit", filled, reserved, unbounded, `"20971520"`, change("new", timed(1), 0))
 	add("unbounded gains partitions", unread, reserved, unbounded, "then deletes",
 		change("old", topic(6, 1, 7*day, unlimited), 0))
 	for _, p := range []platform.Platform{platform.EventStreams, platform.MSKExpress} {

@@ -141,7 +141,8 @@ func (c *constraint) format(amount int64) string {
 func describeUnbounded(l *Ledger, b *booking) string {
 	s := search{ledger: l, booking: b, acceptsWarning: true}
 	key, bytes, ok := s.retentionBytes(b.state)
-	fix := fmt.Sprintf("Free storage first, and set %q.", cmp.Or(key, topicconfig.RetentionBytes))
+	fix := cmp.Or(correctCapacityUnit(l),
+		fmt.Sprintf("Free storage first, and set %q.", cmp.Or(key, topicconfig.RetentionBytes)))
 	if ok {
 		fix = fmt.Sprintf("To fit, set %s.", s.bytesSetting(b.state, key, bytes))
 		if b.topic.exists && key == topicconfig.RetentionBytes {

@@ -102,7 +102,7 @@ func forecastScenarios() []scenario {
 	add("only the segments grow", steady, measured, rejected, "the plan sets segment.bytes = 104857600 (100 MiB)",
 		change("a", kept(7, "segment.bytes=104857600"), 0))
 	add("a size limit says how long it keeps records", disks(200), measured, rejected,
-		`(80.0 MiB, which this rate fills in 1 day 22 hours)`, change("new", kept(7), 500))
+		`(128.0 MiB, which this rate fills in 3 days 2 hours)`, change("new", kept(7), 500))
 
 	crowded := newFixture(4, 200*mib).idle("a", kept(7), 174*mib)
 	add("an empty broker has room", crowded, measured, rejected, "first reassign partitions",

@@ -126,7 +126,7 @@ func TestSuggestions_StayWithinTheServicesRules(t *testing.T) {
 				key, value := match[1], match[2]
 				isTooSmall := key == "retention.bytes" && len(value) < len("10000001") && value != ""
 				isRejected := !p.Topics.Allows(key) || value != "" && p.Topics.Check(key, value) != nil
-				if isRejected || !p.StorageOf(nil).IsConfigurable || isTooSmall && p.Topics.LeastSuggested != nil {
+				if isRejected || !p.StorageOf(nil, 0).IsConfigurable || isTooSmall && p.Topics.LeastSuggested != nil {
 					t.Fatalf("%s: %s", p.Title, detail)
 				}
 			}

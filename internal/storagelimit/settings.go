@@ -138,7 +138,7 @@ func (s Settings) DefaultDiskLimitPercent(p platform.Platform) int64 {
 	if !s.HasCapacity() {
 		return s.LimitPercent
 	}
-	if purges := p.StorageOf(nil).Cleanup.PurgePercent; purges > 0 {
+	if purges := p.StorageOf(nil, 0).Cleanup.PurgePercent; purges > 0 {
 		return purges
 	}
 	return max(s.LimitPercent, almostFullPercent)

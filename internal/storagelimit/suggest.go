@@ -20,6 +20,10 @@ import (
 
 // howToFit is the fix for a topic that exceeds the budget or a disk.
 func howToFit(l *Ledger, on *constraint, b *booking) string {
+	if fix := correctCapacityUnit(l); fix != "" {
+		return fix
+	}
+
 	s := search{ledger: l, booking: b, acceptsWarning: true}
 	if s.copiesWhatItDeletes() {
 		return "New replicas copy the whole log before retention shortens it. Apply the lower retention first, and " +
@@ -50,6 +54,16 @@ func howToFit(l *Ledger, on *constraint, b *booking) string {
 			key, topicconfig.SegmentBytes, topicconfig.SegmentIndexBytes, makeRoom)
 	}
 	return "To make room, " + makeRoom + "."
+}
+
+// correctCapacityUnit is the fix for a capacity that cannot hold a single segment, or "" for any other.
+func correctCapacityUnit(l *Ledger) string {
+	capacity := l.settings.CapacityBytes
+	if !l.settings.HasCapacity() || capacity >= topicconfig.MinSegmentBytes {
+		return ""
+	}
+	return fmt.Sprintf("The unit of capacity_bytes is bytes. For %d GiB, set capacity_bytes = %d.",
+		capacity, capacity<<30)
 }
 
 // describeChanges lists what the plan changes about the size of an existing topic.
@@ -121,7 +135,7 @@ func (s search) fitsWithTinySegments(key string) bool {
 	const mebibyte = 1 << 20
 
 	state := s.booking.state
-	if !s.ledger.cluster.Platform.Allows(state.Settings, topicconfig.SegmentBytes) {
+	if !s.ledger.cluster.Platform.Allows(s.ledger.cluster.StorageOf(state), topicconfig.SegmentBytes) {
 		return false
 	}
 	state = withSetting(withSetting(state, key, mebibyte), topicconfig.SegmentBytes, mebibyte)
@@ -137,8 +151,10 @@ func withSetting(state plan.State, key string, value int64) plan.State {
 type search struct {
 	ledger  *Ledger
 	booking *booking
-	// acceptsWarning also allows settings whose worst case fills a disk.
+	// acceptsWarning also allows settings whose worst case fills a disk, unless strict enforcement rejects them.
 	acceptsWarning bool
+	// hasNoMargin also allows settings that leave less than [marginPercent] free.
+	hasNoMargin bool
 }
 
 // fits reports whether the topic would pass with these settings.
@@ -159,13 +175,30 @@ func (s search) fits(state plan.State) bool {
 // topics have grown a little.
 const marginPercent = 1
 
+// largest returns the largest value from low to high with which the topic fits and leaves the margin. Where little room
+// is left, the margin takes at most a quarter of the value.
+func (s search) largest(low, high int64, with func(value int64) plan.State) (int64, bool) {
+	tight := s
+	tight.hasNoMargin = true
+	most, ok := reservation.Largest(low, high, func(value int64) bool { return tight.fits(with(value)) })
+	if !ok {
+		return 0, false
+	}
+
+	least := max(low, most-most/4)
+	if value, ok := reservation.Largest(least, most, func(value int64) bool { return s.fits(with(value)) }); ok {
+		return value, true
+	}
+	return least, tight.fits(with(least))
+}
+
 // isTooMuch reports whether one load of a trial booking rules out a suggestion.
 func (s search) isTooMuch(trial *booking, own load) bool {
 	on := own.on
 	isStorage := on.kind == budgetBytes || on.kind == diskBytes
 
 	var margin int64
-	if isStorage && s.ledger.projects() { // a service that only counts reservations measures nothing
+	if isStorage && !s.hasNoMargin && s.ledger.projects() { // a service that only counts reservations measures nothing
 		margin = percentOf(on.size, marginPercent)
 	}
 	if on.kind == budgetBytes {
@@ -176,6 +209,8 @@ func (s search) isTooMuch(trial *booking, own load) bool {
 	case own.reason == unchanged && (!isStorage || trial.deferred() == 0):
 		return false
 	case own.grows() && on.judge() == exceeded:
+		return true
+	case s.ledger.settings.Enforcement == Strict && on.judge() != withinLimit:
 		return true
 	case !s.acceptsWarning && on.expected.leftOf(on.full) < own.uncertainty():
 		return true
@@ -205,9 +240,9 @@ func (s search) fewerPartitions() (int64, bool) {
 	if !saves && exceededBy(s.booking, replicaCount) == nil {
 		return 0, false
 	}
-	return reservation.Largest(least, state.Partitions-1, func(partitions int64) bool {
+	return s.largest(least, state.Partitions-1, func(partitions int64) plan.State {
 		state.Partitions = partitions
-		return s.fits(state)
+		return state
 	})
 }
 
@@ -236,7 +271,7 @@ func (s search) morePartitions() (string, bool) {
 		return "", false
 	}
 	bytes := roundDown(saturating.MulDiv(limit, s.booking.state.Partitions, state.Partitions))
-	_, isAllowed := l.cluster.Platform.Suggestion(state.Settings, key, bytes)
+	_, isAllowed := l.cluster.Platform.Suggestion(l.cluster.StorageOf(state), key, bytes)
 	return option + " and " + s.bytesSetting(state, key, bytes), isAllowed && bytes <= most && s.isSafe(key, bytes)
 }
 
@@ -261,29 +296,32 @@ func (s search) retentionMs() (key string, ms int64, ok bool) {
 	if !expires {
 		most = retention.HorizonMs
 	}
-	hours, ok := reservation.Largest(1, most/units.HourMs, func(hours int64) bool {
-		return s.fits(withSetting(state, key, hours*units.HourMs))
+	hours, ok := s.largest(1, most/units.HourMs, func(hours int64) plan.State {
+		return withSetting(state, key, hours*units.HourMs)
 	})
 	if hours > 48 {
 		hours -= hours % 24
 	}
-	ms, isAllowed := s.ledger.cluster.Platform.Suggestion(state.Settings, key, hours*units.HourMs)
+	ms, isAllowed := s.ledger.cluster.Platform.Suggestion(s.ledger.cluster.StorageOf(state), key, hours*units.HourMs)
 	return key, ms, ok && isAllowed && s.isSafe(key, ms)
 }
 
 // retentionBytes returns a round size-based retention that fits and that the platform accepts. A topic that has no size
-// limit yet is offered half of the room.
+// limit yet leaves a fifth of the room to others.
 func (s search) retentionBytes(state plan.State) (key string, bytes int64, ok bool) {
 	c := s.ledger.cluster
-	key, most, ok := c.SuggestedRetention(state, func(key string, bytes int64) bool {
-		return s.fits(withSetting(state, key, bytes))
-	})
+	key, allowed, ok := c.SuggestedRetention(state, func(string, int64) bool { return true })
+	if !ok {
+		return key, 0, false
+	}
+
+	most, ok := s.largest(0, allowed, func(bytes int64) plan.State { return withSetting(state, key, bytes) })
 	if !ok {
 		return key, 0, false
 	}
 
 	if !c.BoundsOf(state).HasSizeLimit() {
-		most /= 2
+		most -= most / 5
 	}
 	key, bytes, ok = c.SuggestedRetention(state, func(_ string, bytes int64) bool { return bytes <= roundDown(most) })
 	return key, bytes, ok && bytes > 0

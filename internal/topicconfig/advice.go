@@ -30,14 +30,15 @@ var adviceRules = []func(*check) *advice{
 	adviseInheritedSizeLimit, adviseEmptyPolicy,
 }
 
-// advise reports the effects that this change causes or worsens.
+// advise reports the effects that this change causes or worsens, unless the service forbids the setting that would
+// correct them.
 func advise(c *check) {
 	before := &check{Capabilities: c.Capabilities, Change: Change{
 		After: c.Before, Overridden: c.OverriddenBefore, Load: c.LoadBefore,
 	}}
 	for _, rule := range adviceRules {
 		found := rule(c)
-		if found == nil {
+		if found == nil || !c.allows(found.involved[0]) {
 			continue
 		}
 		if earlier := rule(before); earlier == nil || found.extent > earlier.extent {
@@ -55,8 +56,7 @@ const TitleLateDeletion = "Records outlive retention.ms"
 func adviseLateDeletion(c *check) *advice {
 	policy, _ := c.policy()
 	retention, active, ok := c.numbers(RetentionMs, SegmentMs)
-	isFixed := c.Service != nil && !c.Service.Allows(SegmentMs)
-	if !ok || !policy.Delete || isFixed {
+	if !ok || !policy.Delete {
 		return nil
 	}
 	if lag, ok := c.number("max.compaction.lag.ms"); ok && policy.Compact { // LogConfig.maxSegmentMs
@@ -118,7 +118,7 @@ func adviseIgnoredTierSetting(c *check) *advice {
 
 	defaults := KafkaDefaults()
 	ignored := slices.DeleteFunc(TieredKeys(), func(key string) bool {
-		isAllowed := c.Service == nil || c.Service.Allows(key) // otherwise that is the warning
+		isAllowed := c.allows(key) // otherwise that is the warning
 		return !isAllowed || !c.Overridden[key] || c.Unknown[key] || Equal(key, c.After[key], defaults[key])
 	})
 	if len(ignored) == 0 {

@@ -62,8 +62,11 @@ func topicValue(brokerKey, value string) string {
 	return strconv.FormatInt(max(n*factor, -1), 10)
 }
 
-// misnomers are the names that IBM's page on reserved disk usage gives to two of Kafka's settings.
-var misnomers = map[string]string{"log.segment.size": SegmentBytes, "segment.index.size": SegmentIndexBytes}
+// misnomers are the names that vendors give to Kafka's settings.
+var misnomers = map[string]string{
+	"log.segment.size": SegmentBytes, "segment.index.size": SegmentIndexBytes, // IBM's page on reserved disk usage
+	"retention.hours": RetentionMs, // the configs of alicloud_alikafka_topic
+}
 
 // CheckNames rejects other names and misspellings of the settings that a calculation uses, which it would silently
 // ignore. Other unknown names pass, because services have settings of their own.

@@ -194,6 +194,9 @@ func (c *check) suggest(key, bound string, n int64) string {
 	return " Set " + key + " to " + bound + formatValue(key, n) + "."
 }
 
+// allows reports whether a topic on this service may have a setting.
+func (c *check) allows(key string) bool { return c.Service == nil || c.Service.Allows(key) }
+
 // accepts reports whether the cluster would accept a value, given the other planned settings.
 func (c *check) accepts(key string, n int64) bool {
 	minimum := specsByKey[key].Limits.Min
