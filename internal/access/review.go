@@ -101,7 +101,8 @@ func (r *Review) checkCallerOnTopics(change Change) []problem.Problem {
 
 	return []problem.Problem{problem.Warnf(string(Topics), "Terraform may lose access to topics",
 		"Unless it is a super user, the provider's principal can no longer read the configuration of these topics. "+
-			"If it manages them, make sure that it keeps describe and describe_configs:%s", problem.List(lost))}
+			"If it manages them, make sure that it keeps create, delete, describe, describe_configs, alter and "+
+			"alter_configs:%s", problem.List(lost))}
 }
 
 func (r *Review) callerLosesTopic(pattern Pattern, added Set) bool {

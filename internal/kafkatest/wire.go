@@ -8,6 +8,7 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"reflect"
@@ -250,8 +251,8 @@ func (l *wireListener) Accept() (net.Conn, error) {
 	}, nil
 }
 
-// maxFrame exceeds the size of any test request. A connection that starts with a larger length, as TLS does, is passed
-// through unchanged.
+// maxFrame exceeds the size of any test request. A connection that starts with a larger length, as TLS does, is closed,
+// as by a broker.
 const maxFrame = 64 << 20
 
 // wireConn buffers whole requests so that it can apply faults to them or their responses.
@@ -260,8 +261,7 @@ type wireConn struct {
 	wire    *wire
 	address string // of the broker
 
-	ahead  bytes.Buffer // read but not yet delivered
-	opaque bool
+	ahead bytes.Buffer // read but not yet delivered
 
 	closeOnce sync.Once
 	closed    chan struct{}
@@ -286,14 +286,10 @@ func (c *wireConn) wait(duration time.Duration) {
 
 // Read delivers a request unless a fault closes the connection first.
 func (c *wireConn) Read(p []byte) (int, error) {
-	for c.ahead.Len() == 0 && !c.opaque {
+	for c.ahead.Len() == 0 {
 		if err := c.readFrame(); err != nil {
 			return 0, err
 		}
-	}
-
-	if c.ahead.Len() == 0 {
-		return c.Conn.Read(p)
 	}
 
 	return c.ahead.Read(p)
@@ -308,9 +304,7 @@ func (c *wireConn) readFrame() error {
 
 	size := binary.BigEndian.Uint32(length[:])
 	if size > maxFrame || size < 8 {
-		c.opaque = true
-		c.ahead.Write(length[:])
-		return nil
+		return errors.Join(fmt.Errorf("invalid request size %d", size), c.Close())
 	}
 
 	frame := make([]byte, 4+size)
@@ -358,7 +352,7 @@ func needsCompletion(request kmsg.Request) bool {
 
 // Write delivers a response. kfake writes each response in a single call.
 func (c *wireConn) Write(p []byte) (int, error) {
-	if len(p) < 8 || c.opaque {
+	if len(p) < 8 {
 		return c.Conn.Write(p)
 	}
 

@@ -56,7 +56,8 @@ func TestAdvice_HelpsAndDeletesNothingElse_Slow(t *testing.T) {
 	}{
 		"import an existing topic": {run: func(t *testing.T, f fixture) string {
 			f.fake.CreateTopic(t, "t", 1, nil)
-			f.ApplyConfig(one + blockIn(t, f.ExpectError(one, titleExists), "import"))
+			message := f.ExpectError(one, titleExists, "not in the state. Unless another configuration manages")
+			f.ApplyConfig(one + blockIn(t, message, "import"))
 			return one
 		}},
 		"adopt after an interrupted apply": {run: func(t *testing.T, f fixture) string {
@@ -176,4 +177,40 @@ func TestAdvice_AboutRetentionThatDiffersFromTheIntent(t *testing.T) {
 	w.ExpectPlan(configured(`"retention.ms" = -1`), "Warning: Inherited retention.bytes still deletes records")
 	w.ExpectPlan(configured(`"retention.ms" = -1, "retention.bytes" = -1`)).Omits(t, "Warning")
 	w.ExpectPlan(configured(`"cleanup.policy" = ""`), "Warning: Empty cleanup.policy keeps all records")
+}
+
+// Before Kafka 2.3, metadata does not show that credentials are read-only.
+func TestAdvice_ForReadOnlyCredentialsOnKafka22(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{
+		Version: "2.2", Permissions: kafkatest.PermissionsOn("*", "Describe", "DescribeConfigs"),
+	})
+	fake.CreateTopic(t, "existing", 1, nil)
+	const offline = `plan_validation = "offline"`
+	wanted, w := topic("t", 1, "replication_factor = 3"), tftest.NewWorkspace(t, "")
+
+	w.ExpectError(plainKafka(fake)+wanted, "Not authorized to create the topic", offline)
+	w.ExpectPlan(providerBlock(fake.Bootstrap(), offline)+wanted, "1 to add")
+}
+
+func TestAdvice_ForTLSToThePlaintextSandbox(t *testing.T) {
+	t.Parallel()
+	w := tftest.NewWorkspace(t, topic("t", 1, ""))
+	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"] = kafkatest.StartFake(t, tieredFake()).Bootstrap()
+
+	got := w.Plan(tftest.Failure)
+
+	got.Contains(t, "KAFKASTORAGE_TLS_ENABLED")
+	got.Omits(t, "firewall")
+}
+
+func TestAdvice_ForEnforcingWithoutALimit(t *testing.T) {
+	t.Parallel()
+	const title = "No storage limit is configured"
+	const enforcing = `data "kafkastorage_reserved_storage" "t" { enforce = true }`
+	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, tieredFake())))
+
+	w.ApplyConfig(enforcing).Contains(t, "Warning: "+title)
+	w.Env["KAFKASTORAGE_CAPACITY_BYTES"] = "1099511627776"
+	w.Plan(tftest.NoChanges).Omits(t, title)
 }

@@ -73,6 +73,11 @@ func (d *reservedStorageDataSource) Read(
 	judged := d.judge(ctx, c, ledger, proposals)
 	problems := d.enforcement(model.Enforce.ValueBool()).Relax(upToFirstError(judged))
 	problems = d.checkTotals(ctx, c, ledger, problems)
+	if model.Enforce.ValueBool() && !quota.HasLimit() {
+		problems = append(problems, problem.Warnf("", "No storage limit is configured",
+			"The data source has enforce = true, but the provider has no limit, so topics of any size pass. "+
+				"Add a storage_quota block with capacity_bytes to the provider, or remove enforce."))
+	}
 	atPlannedTopics := func(string) path.Path { return path.Root("planned_topics") }
 	resp.Diagnostics.Append(d.session.reporter.Report(problems, atPlannedTopics)...)
 	if resp.Diagnostics.HasError() {

@@ -10,6 +10,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -183,6 +184,25 @@ func TestRealAccess_DefaultAllow(t *testing.T) {
 
 		w.ApplyConfig("").Contains(t, "Removing the last ACL opens access to everyone", "topics orders")
 		kafkatest.ExpectObjects(t, allowed(), access.Operations(access.Topics)[1:]...)
+	})
+
+	t.Run("the advised operations manage a topic", func(t *testing.T) {
+		w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+		app := tftest.Access("app", "User:app", tftest.ReadTopics("t"))
+		warning := w.ExpectPlan(app, "may lose access to topics").Flat()
+
+		var operations string
+		advised := regexp.MustCompile(`make sure that it keeps (.*?):`).FindStringSubmatch(warning)[1]
+		for _, operation := range regexp.MustCompile(`, | and `).Split(advised, -1) {
+			operations += operation + ` = ["t"], `
+		}
+		acls := app + tftest.Access("own", "User:writer", "topics = { "+operations+"}")
+
+		w.ApplyConfig(acls)
+		w.ApplyConfig(acls + topic("t", 1, ""))
+		w.ApplyConfig(acls + topic("t", 2, gibibyte))
+		w.ApplyConfig(acls)
+		w.Destroy(tftest.Success)
 	})
 
 	t.Run("the guide causes no warning", func(t *testing.T) {

@@ -117,10 +117,10 @@ func (g *topicGuard) markReplacement(name string) []problem.Problem {
 func topicExists(name, more string) problem.Problem {
 	found := problem.Errorf("name", "Topic already exists",
 		"Topic %q exists in the cluster, but not in the state.\n"+
-			"If its block, module or key was renamed, add a moved block.\n"+
-			"After an interrupted apply: KAFKASTORAGE_ADOPT_EXISTING=true terraform apply\n"+
-			"%sUnless another configuration manages the topic, import it:\n"+
-			"  import {\n    to = ADDRESS\n    id = %[1]q\n  }", name, more).Shared()
+			"Unless another configuration manages the topic, import it:\n"+
+			"  import {\n    to = ADDRESS\n    id = %[1]q\n  }\n"+
+			"%sIf its block, module or key was renamed, add a moved block instead.\n"+
+			"After an interrupted apply: KAFKASTORAGE_ADOPT_EXISTING=true terraform apply", name, more).Shared()
 	found.Brief = fmt.Sprintf("Topic %q also exists in the cluster. %s", name, problem.SeeOtherError)
 	return found
 }

@@ -101,6 +101,9 @@ func (v *brokerValidator) explain(err error, verb string, change plan.Change) []
 		// KAFKASTORAGE_ENFORCEMENT must also work if a broker policy enforces the same limit.
 		found.Severity = problem.Warning
 	}
+	if kafka.IsAuthorization(err) { // not every cluster reports that credentials are read-only
+		found.Detail += "\nIf these credentials are only meant for planning, set plan_validation = \"offline\"."
+	}
 
 	return []problem.Problem{found}
 }
