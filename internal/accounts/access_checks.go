@@ -50,6 +50,8 @@ func (m *aclManager) check(
 		return problems
 	}
 
+	m.owners.note(unlisted, func(_ access.ACL, notes *objectNotes) { notes.isUnlisted = true })
+
 	effect := access.Change{
 		Added:   access.NewSet(change.gained...).Difference(snapshot),
 		Removed: access.NewSet(slices.Concat(change.released, unlisted)...),

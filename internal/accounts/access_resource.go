@@ -150,6 +150,10 @@ func (r *accessResource) ModifyPlan(
 		return
 	}
 
+	if isChange && plan != nil {
+		manager.noteChange(state, plan)
+	}
+
 	problems = append(problems, manager.checkExclusive(plan)...)
 	if isChange && !problem.HasError(problems) {
 		problems = append(problems, manager.withCluster(ctx, func(c ClusterFacts) []problem.Problem {

@@ -112,6 +112,9 @@ func (r *clientQuotaResource) ModifyPlan(
 		mayKeep: func(kafka.QuotaKey) bool { return plan != nil && !plan.hasIdentity() },
 	})
 
+	if !change.repeated {
+		manager.noteChange(state, plan)
+	}
 	if plan != nil {
 		problems = append(problems, plan.checkNewValues(state)...)
 	}

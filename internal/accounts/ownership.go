@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/report"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfrun"
 )
 
@@ -43,6 +44,10 @@ type ownership[K objectKey] struct {
 	unlocked *sync.Cond // signals that objects are no longer busy
 	objects  map[K]*objectStatus
 	byOwner  map[string][]K // the objects in the prior state of each planned resource
+	// hasNewResource is set once a resource without a prior state is planned, which may be a tainted one.
+	hasNewResource bool
+	// unknown are the report's rows for planned values that are not known yet.
+	unknown []report.Account
 }
 
 // objectStatus is what this process has learned about one object.
@@ -53,6 +58,7 @@ type objectStatus struct {
 
 	listed   listing
 	released release
+	notes    objectNotes
 
 	busy    bool // a request is in flight
 	written bool

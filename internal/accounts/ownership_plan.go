@@ -90,6 +90,10 @@ func (o *ownership[K]) plan(
 		return !o.status(key).written && !c.mayKeep(key)
 	})
 
+	for _, key := range filterKeys(owned, c.mayKeep) {
+		o.status(key).notes.isUncertain = true
+	}
+
 	found := map[overlap][]K{}
 	o.list(subtractKeys(c.after, change.gained), listedAlready, found)
 	o.list(change.gained, listedByUpdate, found)
@@ -105,6 +109,7 @@ func (o *ownership[K]) plan(
 func (o *ownership[K]) planCreate(keys []K) []problem.Problem {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	o.hasNewResource = true
 	problems := o.mark(tfrun.Replaced, filterKeys(keys, func(key K) bool { return o.status(key).holder != "" }))
 
 	found := map[overlap][]K{}
@@ -125,7 +130,7 @@ func (o *ownership[K]) withdraw(change ownedChange[K]) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	for _, key := range change.claimed {
-		o.status(key).listed = notListed
+		o.status(key).listed, o.status(key).notes = notListed, objectNotes{}
 	}
 	for _, key := range change.released {
 		o.status(key).released = notReleased
@@ -135,6 +140,9 @@ func (o *ownership[K]) withdraw(change ownedChange[K]) {
 func (o *ownership[K]) markReplacement(id string) []problem.Problem {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	for _, key := range o.byOwner[id] {
+		o.status(key).notes.isReplaced = true
+	}
 	return o.mark(tfrun.Replaced, o.byOwner[id])
 }
 

@@ -131,6 +131,9 @@ func (r *scramCredentialResource) ModifyPlan(
 	})
 
 	writes := plan != nil && plan.needsWrite(state)
+	if writes && !change.repeated {
+		manager.noteWrite(plan)
+	}
 	if writes {
 		problems = slices.Concat(problems, plan.checkPassword(), plan.checkSpelling(state))
 	}

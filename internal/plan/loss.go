@@ -37,6 +37,7 @@ type Loss struct {
 	compactsSooner  bool
 	disablesTiering bool // the remote tier is deleted
 	deletesTopic    bool
+	protection      Protection
 	leaderless      []int64 // the partitions that get an unclean election
 	gaps            bool    // the topic is already compacted, so offsets do not count its records
 }
@@ -95,6 +96,22 @@ func (c *Cluster) Loss(name string, after State) (Loss, bool) {
 // Deletion is the loss of a whole topic.
 func (c *Cluster) Deletion(name string) Loss {
 	return Loss{topic: name, live: c.Topics[name], deletesTopic: true}
+}
+
+// Protection is how deletion_protection applies to a topic.
+type Protection int
+
+// The protections.
+const (
+	Unprotected Protection = iota // neither the provider nor the resource asks for it
+	Exempt                        // the resource turns it off
+	Protected
+)
+
+// Despite returns the deletion with the topic's protection, which decides what its messages advise.
+func (l Loss) Despite(protection Protection) Loss {
+	l.protection = protection
+	return l
 }
 
 // tighter returns the new limit if it is below the old one, and otherwise no limit.

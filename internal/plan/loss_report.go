@@ -35,9 +35,11 @@ func (l Loss) AffectsRecords(e Evidence) bool {
 	return !stored.isEmpty() && (l.deletesTopic || len(l.effects(lost)) > 0)
 }
 
-// LossAmount is what a loss deletes today. The zero LossAmount is nothing.
+// LossAmount is what a loss deletes today. The zero value was not checked.
 type LossAmount struct {
-	// IsPossible is set unless the topic is known to have no record that is deleted.
+	// IsChecked is set if the change was compared with the topic in the cluster.
+	IsChecked bool
+	// IsPossible is set if the change can delete records, unless the topic is known to have none that are affected.
 	IsPossible bool
 	// Bytes, of one copy, and Records are upper bounds. Each is 0 if it is unknown.
 	Bytes, Records int64
@@ -50,7 +52,7 @@ func (l Loss) Amount(e Evidence) LossAmount {
 		lost = stored
 	}
 
-	amount := LossAmount{IsPossible: l.AffectsRecords(e)}
+	amount := LossAmount{IsChecked: true, IsPossible: l.AffectsRecords(e)}
 	if isAmount := !l.compacts && !l.compactsSooner && len(l.leaderless) == 0; amount.IsPossible && isAmount {
 		amount.Bytes, amount.Records = lost.wholeBytes(), max(lost.records, 0)
 	}
@@ -130,8 +132,18 @@ func (l Loss) warnDeletion(e Evidence) []problem.Problem {
 	}
 
 	return []problem.Problem{problem.Warnf("name", fmt.Sprintf("%s: %q", title, l.topic),
-		"Topic %q %s.\n%sTo protect topics, set deletion_protection = true.",
-		l.topic, content, l.describeConsumers(e)).About(kind, l.topic)}
+		"Topic %q %s.\n%s%s", l.topic, content, l.describeConsumers(e), l.howToProtect()).About(kind, l.topic)}
+}
+
+func (l Loss) howToProtect() string {
+	switch l.protection {
+	case Protected:
+		return "The apply refuses to delete the topic while it has deletion protection."
+	case Exempt:
+		return "The topic is not protected, because its resource sets deletion_protection = false."
+	default:
+		return "To protect topics, set deletion_protection = true."
+	}
 }
 
 // ReportUnplanned reports the records of a deleted topic that its plan has not shown.
@@ -154,8 +166,8 @@ func (l Loss) ReportUnplanned(e Evidence, reject bool) []problem.Problem {
 				"Find out who writes to it, and plan again to review the deletion.", l.topic, stored.describeStored())}
 	}
 	return []problem.Problem{problem.Warnf("", fmt.Sprintf("Topic with data will be deleted: %q", l.topic),
-		"Topic %q %s as this apply deletes it.\nTo protect topics, set deletion_protection = true.",
-		l.topic, stored.describeStored()).About(problem.DeletesTopic, l.topic)}
+		"Topic %q %s as this apply deletes it.\n%s",
+		l.topic, stored.describeStored(), l.howToProtect()).About(problem.DeletesTopic, l.topic)}
 }
 
 // describeLeaderless names the partitions that an unclean election truncates.

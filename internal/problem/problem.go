@@ -35,6 +35,9 @@ const (
 
 	LosesSettings // an adopted topic loses overrides
 	LateDeletion  // records outlive their retention, unless the topic has enough traffic
+
+	LimitExceeded   // the plan needs more storage or partitions than a limit allows
+	IncompleteCheck // the storage limit cannot see all that it covers
 )
 
 // IsDataLoss reports whether the problem is about deleted topics or records.
@@ -42,6 +45,9 @@ func (k Kind) IsDataLoss() bool {
 	return slices.Contains(
 		[]Kind{DeletesTopic, DeletesConsumedTopic, DeletesRecords, MayDeleteRecords, LossNotAllowed}, k)
 }
+
+// HasSubjectInTitle reports whether each subject gets its own title, so that Terraform does not fold the warnings.
+func (k Kind) HasSubjectInTitle() bool { return k.IsDataLoss() || k == LosesSettings }
 
 // Problem is an error or warning about a change. The code that checks a rule also writes its message.
 type Problem struct {

@@ -20,7 +20,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/report"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfrun"
@@ -84,12 +83,13 @@ func (d *reservedStorageDataSource) Read(
 		return
 	}
 
-	shown := report.Plan{Storage: ledger.Overview(), Topics: d.rows(ctx, c, changes, model.ReleasedTopics)}
+	noDisks := whyNoDisks(ctx, c, v, d.session.limiter.usesDisks())
+	shown := d.rows(ctx, c, changes, model.ReleasedTopics).plan(d.session.settings, ledger, noDisks)
 	if quota.Enforced() {
 		shown.Problems = quota.Enforcement.Relax(judged)
 	}
 
-	model.Report = types.StringValue(shown.Markdown())
+	model.Report = types.StringValue(shown.Output())
 	model.setTotals(storagelimit.NewReview(ledger, model.ReleasedTopics, problem.HasError(judged)))
 	model.setTopics(c, changes)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
@@ -147,11 +147,12 @@ func upToFirstError(problems []problem.Problem) []problem.Problem {
 // rows returns the report's topics, with the records that they lose.
 func (d *reservedStorageDataSource) rows(
 	ctx context.Context, c *clusterInfo, changes []plan.Change, released []string,
-) []report.Topic {
+) *reportedTopics {
 	topics, checker := newReportedTopics(), d.session.loss
 	for _, change := range changes {
 		if name := change.After.Name; !change.Empty() {
 			topics.noteChange(c, change)
+			topics.noteResult(ctx, c, d.session.client.Usage, name, &change, nil)
 			if loss, loses := c.Loss(name, c.Result(change)); loses {
 				topics.noteLoss(name, loss.Amount(checker.evidenceOf(ctx, name, loss)))
 			}
@@ -160,11 +161,10 @@ func (d *reservedStorageDataSource) rows(
 
 	for _, name := range released {
 		if _, exists := c.Topics[name]; exists {
-			topics.noteDeletion(name)
-			topics.noteLoss(name, c.Deletion(name).Amount(checker.contents(ctx, c, name, false)))
+			topics.noteMeasuredDeletion(name, c.Deletion(name).Amount(checker.contents(ctx, c, name, false)))
 		}
 	}
-	return topics.rows()
+	return topics
 }
 
 // checkTotals adds to the problems of the planned topics what is missing from the totals, even if nothing grows.

@@ -164,7 +164,8 @@ func (d *reservedStorageDataSource) Schema(
 			"summary": text("The totals on one line, such as `238.8 GiB reserved, 244.9 GiB after this plan, limit " +
 				"255.0 GiB, 10.1 GiB left`."),
 			"report": text("The [report](../guides/pipelines.md#a-report-for-reviewers) for the planned and released " +
-				"topics in Markdown. Its messages are only those of the storage limit."),
+				"topics in Markdown. It does not cover other deletions or other resources, and only has the " +
+				"messages of the storage limit."),
 			"topics": schema.MapNestedAttribute{
 				Computed:            true,
 				MarkdownDescription: "The topics as they will be after the apply, keyed by name.",

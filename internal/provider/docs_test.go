@@ -231,10 +231,12 @@ func TestDocs_StorageReport(t *testing.T) {
 	w.Show(&plan, "saved")
 
 	report, _ := plan.Prior.Values.RootModule.Resources[0].Values["report"].(string)
-	if report == "" || !strings.Contains(docs("guides/pipelines.md"), report) {
-		t.Errorf("the guide does not show this report:\n%s", report)
+	_, tables, _ := strings.Cut(report, "\n")
+	shown := regexp.MustCompile(`(?ms)^\*\*Fits.*?</details>\n`).FindString(docs("guides/pipelines.md"))
+	if tables == "" || !strings.HasSuffix(shown, tables) {
+		t.Errorf("the guide does not show the tables of this report:\n%s", report)
 	}
-	file.take().Contains(t, readReport(report).Text)
+	file.take().Contains(t, shown)
 }
 
 func TestDocs_WorkflowFillsTheJobSummary(t *testing.T) {

@@ -31,7 +31,9 @@ const (
 )
 
 // checkDeletion warns about the records and consumers of a topic that is deleted.
-func (l *lossChecker) checkDeletion(ctx context.Context, c *clusterInfo, name string) ([]problem.Problem, contents) {
+func (l *lossChecker) checkDeletion(
+	ctx context.Context, c *clusterInfo, name string, protection plan.Protection,
+) ([]problem.Problem, contents) {
 	if l.settings.Unknown {
 		return plan.WarnUnverifiedLoss(name), notSeen
 	}
@@ -43,8 +45,8 @@ func (l *lossChecker) checkDeletion(ctx context.Context, c *clusterInfo, name st
 	evidence := l.contents(ctx, c, name, len(consumers.Groups) > 0)
 	evidence.Consumers = consumers
 
-	deletion := c.Deletion(name)
-	l.reported.noteLoss(name, deletion.Amount(evidence))
+	deletion := c.Deletion(name).Despite(protection)
+	l.reported.noteMeasuredDeletion(name, deletion.Amount(evidence))
 	if deletion.AffectsRecords(evidence) {
 		return deletion.Warn(evidence), sawRecords
 	}
@@ -54,7 +56,7 @@ func (l *lossChecker) checkDeletion(ctx context.Context, c *clusterInfo, name st
 // recheckDeletion reports the records that the plan of a deletion has not shown. With data_loss_protection, they are
 // an error if the plan saw an empty topic.
 func (l *lossChecker) recheckDeletion(
-	ctx context.Context, c *clusterInfo, name string, seen contents,
+	ctx context.Context, c *clusterInfo, name string, seen contents, protection plan.Protection,
 ) []problem.Problem {
 	if seen == sawRecords || !l.client.Cluster.Exists(name) {
 		return nil
@@ -69,7 +71,7 @@ func (l *lossChecker) recheckDeletion(
 		disks, _ := l.client.Usage.FreshDisks()(ctx)
 		evidence.Stored, evidence.SilentBrokers = disks.Topics[name], disks.Unresponsive
 	}
-	return c.Deletion(name).ReportUnplanned(evidence, isProtected)
+	return c.Deletion(name).Despite(protection).ReportUnplanned(evidence, isProtected)
 }
 
 // checkChange checks the new settings of an existing topic. consentKnown is false while allow_data_loss is unknown.

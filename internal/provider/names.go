@@ -20,6 +20,7 @@ type nameUse struct{ byTopic[nameRecord] }
 type nameRecord struct {
 	isUsed    bool // by a plan call
 	isRead    bool // by a refresh: Terraform manages the topic
+	isNew     bool // a resource without a prior state has planned it
 	isCreated bool // a create has begun
 	isDeleted bool // a delete has begun
 }
@@ -60,3 +61,24 @@ func (n *nameUse) beginDelete(name string, diags *diag.Diagnostics) bool {
 func (n *nameUse) wasRead(name string) bool { return n.of(name).isRead }
 
 func (n *nameUse) wasCreated(name string) bool { return n.of(name).isCreated }
+
+// noteNew records the plan of a resource that is new or tainted.
+func (n *nameUse) noteNew(name string) { n.update(name, func(r *nameRecord) { r.isNew = true }) }
+
+// unplanned returns the names that were refreshed but not planned, if a tainted resource can have given them up.
+func (n *nameUse) unplanned() (names []string) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+
+	var hasNewName bool
+	for name, r := range n.byName {
+		hasNewName = hasNewName || r.isNew && !r.isRead
+		if r.isRead && !r.isUsed {
+			names = append(names, name)
+		}
+	}
+	if !hasNewName {
+		return nil
+	}
+	return names
+}

@@ -55,13 +55,11 @@ func (f *reportFile) write(s *session) error {
 		return nil
 	}
 
-	plan := report.Plan{Problems: outcome.Problems, MayBeIncomplete: true}
+	var plan report.Plan
 	if s != nil {
-		plan.Storage, plan.Topics = s.limiter.overview(), s.reported.rows()
-		if servers := s.settings.Kafka.Servers; len(servers) > 0 {
-			plan.Server, plan.TopicPrefix = servers[0], s.settings.TopicPrefix
-		}
+		plan = s.plannedSoFar(outcome.Problems)
 	}
+	plan.Problems, plan.SeesResources, plan.MayBeIncomplete = outcome.Problems, true, true
 
 	file, err := os.OpenFile(f.path, os.O_WRONLY|os.O_APPEND|os.O_CREATE, 0o644)
 	if err != nil {

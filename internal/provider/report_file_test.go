@@ -42,7 +42,7 @@ func readReport(text string) tftest.Result {
 
 func expectSections(t *testing.T, report tftest.Result, want int) {
 	t.Helper()
-	if got := report.Count("topic change"); got != want {
+	if got := report.Count("<sub>"); got != want {
 		t.Errorf("%d sections, want %d:\n%s", got, want, report.Text)
 	}
 }
@@ -72,7 +72,7 @@ func TestReportFile_CoversAPlanOfPlainBlocks(t *testing.T) {
 	w.Write(many(2000))
 	w.Plan(tftest.Failure)
 	rejected := file.take()
-	rejected.Contains(t, "**Rejected: 43 planned topic changes do not fit, and 1 of them would delete records.**",
+	rejected.Contains(t, "**Rejected: does not fit.** **Would delete records in 1 topic.**",
 		"    Error: "+titleLimit, "To apply anyway", "more like this")
 	unfolded := regexp.MustCompile(`(?s)</summary>.*?</details>`).ReplaceAllString(rejected.Text, "")
 	if strings.Count(unfolded, "\n") > 40 || rejected.Count("Error: ") != 1 {
@@ -82,9 +82,9 @@ func TestReportFile_CoversAPlanOfPlainBlocks(t *testing.T) {
 	w.Write(many(500))
 	w.Plan(tftest.Changes, "-out=saved")
 	passed := file.take()
-	passed.Contains(t, "**43 planned topic changes fit, and 1 of them deletes records.** The fullest disk is "+
-		"expected at 64 % instead of 40 %; the limit is 85 %.", "--:|\n| `old` | deleted | **deletes 1.0 GiB** |",
-		"    Warning: "+titleDeletesData, "| broker 2 (100.0 GiB) | 40.0 % | 40.0 % | 63.7 % |")
+	passed.Contains(t, "**Deletes records in 1 topic.** Storage fits. 43 topics change.", "may reach 64% during",
+		"--:|\n| `old` | deleted<br>**deletes 1.0 GiB of records** |",
+		"    Warning: "+titleDeletesData, "| broker 2 (100.0 GiB) | 40.0% | 40.0% |")
 
 	for _, report := range []tftest.Result{rejected, passed} {
 		expectSections(t, report, 1)
@@ -130,8 +130,8 @@ resource "kafkastorage_topic" "all" {
 		`output "report" { value = data.kafkastorage_reserved_storage.all.report }`)
 	attribute := readReport(w.Plan(tftest.Changes).Text)
 	for _, report := range []tftest.Result{file.take(), attribute} {
-		report.Contains(t, "**7 planned topic changes fit, and 1 of them deletes records.**",
-			"--:|\n| `t6` | `retention.ms` 14 days → 2 days | **deletes up to 12.0 GiB** |")
+		report.Contains(t, "**Deletes records in 1 topic.** Storage fits. 7 topics change.",
+			"--:|\n| `t6` | `retention.ms` 14 days → 2 days<br>**deletes up to 12.0 GiB of records** |")
 		if n := report.Count("14 days → 2 days | no growth |"); n != 6 {
 			t.Errorf("%d other rows:\n%s", n, report.Text)
 		}
@@ -153,10 +153,11 @@ func TestReportFile_HasARowForEveryKindOfChange(t *testing.T) {
 	w.Plan(tftest.Changes, "-replace=kafkastorage_topic.again")
 
 	report := file.take()
-	report.Contains(t, "**6 planned topic changes pass without a storage check, and 1 of them may delete records.**",
-		"| `wider` | `partitions` 1 → 2 |", "| `state` | only in Terraform's state |", "| `again` | replaced |",
-		"| `later` | `retention.ms` 7 days → unknown | **may delete records**<br>not checked |",
-		"| `tiers` | `remote.storage.enable` `false` → `true` |", "| (known after apply) | new | not checked |")
+	report.Contains(t, "**May delete records in 1 topic, and deletes 1 empty topic.**",
+		"**Storage was not checked** for 2", "Up to 6 topics change.",
+		"| `wider` | `partitions` 1 → 2 |", "| `state` | only in Terraform's state |", "| `again` | replaced<br>",
+		"| `later` | `retention.ms` 7 days → unknown<br>**may delete records** | not checked: unknown values |",
+		"| `tiers` | `remote.storage.enable` `false` → `true` |", "| (known after apply) | new | not checked:")
 	report.Omits(t, "`same`")
 }
 
@@ -175,7 +176,7 @@ func TestReportFile_OnlySpeaksOfWhatWasPlanned(t *testing.T) {
 	w.Plan(tftest.Failure)
 
 	report := file.take()
-	report.Contains(t, "**1 planned topic change fits,", "If Terraform has stopped early")
+	report.Contains(t, "**Fits.** 1 topic changes,", "If Terraform has stopped early")
 	report.Omits(t, "plan fits")
 }
 
@@ -193,7 +194,7 @@ func TestReportFile_HasASectionForEachProvider(t *testing.T) {
 		server, _, _ := strings.Cut(fake.Bootstrap(), ",")
 		report.Contains(t, "### Kafka at `"+server+"`")
 	}
-	report.Contains(t, "change fits,", "change passes without a storage check,", "| none |", "| `b` | new | +")
+	report.Contains(t, "**Fits.**", "because no storage limit is set", "| none |", "| `b` | new | +")
 }
 
 func TestReportFile_HasTheMessagesOfEveryResource(t *testing.T) {
@@ -210,7 +211,7 @@ func TestReportFile_HasTheMessagesOfEveryResource(t *testing.T) {
 	w.Write(configured(`"retention.ms" = 86400000`) + tftest.Access("a", "User:a", tftest.ReadTopics("t")))
 	got := w.Plan(tftest.Failure)
 	report := file.take()
-	report.Contains(t, "**Rejected by an error.", "it would delete records", "Error: "+titleNotAllowed, "Warning: ")
+	report.Contains(t, "**Rejected by an error.", "Would delete records", "Error: "+titleNotAllowed, "Warning: ")
 	if report.Count("Error: ") != got.Count("Error: ") || report.Count("Warning: ") != got.Count("Warning: ") {
 		t.Errorf("the report differs from Terraform's output:\n%s\n%s", report.Text, got.Text)
 	}
@@ -241,8 +242,8 @@ output "fits" { value = local.all.headroom_bytes <= local.all.limit_bytes }`)
 	got := w.Plan(tftest.Changes)
 	got.Contains(t, "fits = true")
 	for _, report := range []tftest.Result{file.take(), readReport(got.Text)} {
-		report.Contains(t, "change fits,", "The size of 1 topic is unknown. There is 1 warning.",
-			"| `t` | new | unknown: no rate and no size limit |", "% | unknown | 85.0 % |",
+		report.Contains(t, "**Storage was not checked** for 1 topic", "There is 1 warning.",
+			"| `t` | new | not checked: no rate and no size limit |", "% | unknown | 85% |",
 			"The disks of broker 1 are not checked", "cannot describe 1 topic", "Warning: "+titleUnresponsive)
 	}
 }

@@ -5,12 +5,15 @@ package provider
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"sync"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/report"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -18,14 +21,33 @@ import (
 // collects nothing. It is safe for concurrent use.
 type reportedTopics struct {
 	mu     sync.Mutex
-	all    []*report.Topic
-	byName map[string]*report.Topic
+	all    []*reportedTopic
+	byName map[string]*reportedTopic
 }
 
-func newReportedTopics() *reportedTopics { return &reportedTopics{byName: map[string]*report.Topic{}} }
+// reportedTopic is what the calls for a topic's two resources have found.
+type reportedTopic struct {
+	report.Topic
+
+	// unmeasured counts the changes that can delete records, until the topic has been searched for such records.
+	unmeasured int
+	// inheritsUnknown is set if a setting that can delete records falls back to a default that cannot be read.
+	inheritsUnknown bool
+	// deletion is what the topic contains, if it is deleted.
+	deletion plan.LossAmount
+	// isMissing is set if the tiered storage resource has not found the topic.
+	isMissing bool
+
+	// change and tiers have passed the rules for settings, and outcome is their result.
+	change  *plan.Change
+	tiers   topicconfig.Alteration
+	outcome storagelimit.Outcome
+}
+
+func newReportedTopics() *reportedTopics { return &reportedTopics{byName: map[string]*reportedTopic{}} }
 
 // update changes a topic's row. Each topic whose name is unknown gets its own.
-func (r *reportedTopics) update(name string, change func(*report.Topic)) {
+func (r *reportedTopics) update(name string, change func(*reportedTopic)) {
 	if r == nil {
 		return
 	}
@@ -35,23 +57,11 @@ func (r *reportedTopics) update(name string, change func(*report.Topic)) {
 
 	topic := r.byName[name]
 	if topic == nil || name == "" {
-		topic = &report.Topic{Name: name, Before: topicconfig.Settings{}, After: topicconfig.Settings{}}
+		topic = &reportedTopic{}
+		topic.Name, topic.Before, topic.After = name, topicconfig.Settings{}, topicconfig.Settings{}
 		r.all, r.byName[name] = append(r.all, topic), topic
 	}
 	change(topic)
-}
-
-func (r *reportedTopics) rows() (rows []report.Topic) {
-	if r == nil {
-		return nil
-	}
-
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	for _, topic := range r.all {
-		rows = append(rows, *topic)
-	}
-	return rows
 }
 
 // noteChange records the creation or the update of a topic resource.
@@ -61,9 +71,10 @@ func (r *reportedTopics) noteChange(c *clusterInfo, change plan.Change) {
 	}
 
 	name, before, after := change.After.Name, change.Before, change.After
-	r.update(name, func(t *report.Topic) {
+	r.update(name, func(t *reportedTopic) {
 		t.IsNew, t.IsDeferred = t.IsNew || before == nil, t.IsDeferred || !change.Known()
 		if before == nil {
+			t.Loss.IsChecked = true // a topic that it replaces is noted as a deletion
 			return
 		}
 
@@ -86,7 +97,7 @@ func (r *reportedTopics) noteChange(c *clusterInfo, change plan.Change) {
 func (r *reportedTopics) noteSettings(
 	c *clusterInfo, name string, change topicconfig.Alteration, unknown map[string]bool,
 ) {
-	r.update(name, func(t *report.Topic) {
+	r.update(name, func(t *reportedTopic) {
 		live := c.Topics[name]
 		after := c.With(live, change)
 		for _, key := range slices.Concat(change.Set.Keys(), change.Remove) {
@@ -99,29 +110,86 @@ func (r *reportedTopics) noteSettings(
 			t.IsDeferred = true
 		}
 
-		_, loses := c.Loss(name, after)
+		if _, loses := c.Loss(name, after); loses {
+			t.unmeasured++
+		}
 		mayLose := plan.Change{After: plan.TopicSpec{Unknown: unknown}}.UnknownLossSetting() != ""
-		t.Loss.IsPossible = t.Loss.IsPossible || loses || mayLose
+		t.Loss.IsChecked, t.Loss.IsPossible = true, t.Loss.IsPossible || mayLose
+
+		if c.snapshot.Defaults.Denied != nil && (plan.Change{Settings: change}).RejectRemovals() != nil {
+			t.inheritsUnknown = true
+		}
 	})
+}
+
+// notePriorState records what only the state of a changed topic resource shows.
+func (r *reportedTopics) notePriorState(name string, rate int64, losesProtection bool) {
+	r.update(name, func(t *reportedTopic) { t.outcome.PriorRate, t.LosesProtection = &rate, losesProtection })
 }
 
 // noteDeletion records a deletion, which may delete records until that is measured.
 func (r *reportedTopics) noteDeletion(name string) {
-	r.update(name, func(t *report.Topic) { t.IsDeleted, t.Loss.IsPossible = true, true })
+	r.noteMeasuredDeletion(name, plan.LossAmount{IsPossible: true})
+}
+
+func (r *reportedTopics) noteMeasuredDeletion(name string, amount plan.LossAmount) {
+	r.update(name, func(t *reportedTopic) { t.IsDeleted, t.deletion = true, amount })
 }
 
 // noteDeferred records a change about which nothing can be checked before the apply.
 func (r *reportedTopics) noteDeferred(name string, isNew, mayLose bool) {
-	r.update(name, func(t *report.Topic) {
+	r.update(name, func(t *reportedTopic) {
 		t.IsDeferred, t.IsNew, t.Loss.IsPossible = true, t.IsNew || isNew, t.Loss.IsPossible || mayLose
 	})
 }
 
-// noteLoss records what a change deletes. Of a topic's two resources, the larger amount counts.
+// noteMissing records tiered storage for a topic that neither exists nor has been planned.
+func (r *reportedTopics) noteMissing(name string) {
+	r.update(name, func(t *reportedTopic) { t.isMissing = true })
+}
+
+// noteReplacedTiering records that tiered storage is disabled and enabled again, which deletes the remote tier.
+func (r *reportedTopics) noteReplacedTiering(name string) {
+	r.update(name, func(t *reportedTopic) { t.ReplacesTiering, t.Loss.IsPossible = true, true })
+}
+
+// noteLoss records what new settings delete. Of a topic's two resources, the larger amount counts.
 func (r *reportedTopics) noteLoss(name string, amount plan.LossAmount) {
-	r.update(name, func(t *report.Topic) {
-		if cmp.Or(cmp.Compare(amount.Bytes, t.Loss.Bytes), cmp.Compare(amount.Records, t.Loss.Records)) >= 0 {
-			t.Loss = amount
-		}
+	r.update(name, func(t *reportedTopic) {
+		t.unmeasured--
+		t.Loss.IsPossible = t.Loss.IsPossible || amount.IsPossible
+		t.Loss.Bytes, t.Loss.Records = max(t.Loss.Bytes, amount.Bytes), max(t.Loss.Records, amount.Records)
 	})
+}
+
+// noteResult records a valid change of either resource, and reads which records the brokers keep after both.
+func (r *reportedTopics) noteResult(
+	ctx context.Context, c *clusterInfo, usage *kafka.Usage, name string,
+	change *plan.Change, tiers *topicconfig.Alteration,
+) {
+	var result *plan.State
+	r.update(name, func(t *reportedTopic) {
+		t.change, t.tiers = cmp.Or(change, t.change), *cmp.Or(tiers, &t.tiers)
+
+		state, isKnown := c.Topics[name]
+		if t.change != nil {
+			state, isKnown = c.Result(*t.change), true
+		}
+		if isKnown {
+			result = new(c.With(state, t.tiers))
+		}
+		t.outcome.State, t.outcome.Offsets = result, nil
+	})
+	if result == nil || !c.Platform.HasDisks {
+		return
+	}
+
+	if ms, isShorter := storagelimit.ShorterRetentionMs(&c.Cluster, name, *result); isShorter {
+		offsets := usage.OffsetsOf(ctx, name, ms)
+		r.update(name, func(t *reportedTopic) {
+			if t.outcome.State == result { // otherwise the other resource has been planned meanwhile
+				t.outcome.Offsets = offsets
+			}
+		})
+	}
 }

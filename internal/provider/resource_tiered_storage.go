@@ -98,6 +98,7 @@ func (r *tieredStorageResource) Read(ctx context.Context, req resource.ReadReque
 		return
 	}
 
+	r.session.tiers.noteRead(state.topic())
 	r.session.drafts.NoteRefresh(tieredDraft(state.topic()))
 	if err != nil {
 		resp.Diagnostics.Append(r.session.reporter.ReportRefresh(tfrun.ConnectionProblem(err, r.session.settings))...)

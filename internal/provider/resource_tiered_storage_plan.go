@@ -39,12 +39,17 @@ func (r *tieredStorageResource) ModifyPlan(
 	before, after := p.state.topic(), p.config.topic()
 	p.subject = cmp.Or(after, before, "(unknown)")
 
-	if tfrun.IsReplacementCreate(ctx, req, resp.Private) {
+	isReplaced := tfrun.IsReplacementCreate(ctx, req, resp.Private)
+	if isReplaced {
 		s.drafts.NoteReplacement(tieredDraft(after))
 	} else if !p.report(s.guard.checkNames(s.tiers, "tiered storage of", before, after)) {
 		return
 	}
 	defer s.drafts.Keep(tieredDraft(before), req, resp, func() { s.tiers.withdraw(before, after) })
+
+	if isKept := s.tiers.wasRead(after) || isReplaced && !s.phase.IsPlanning(); p.state == nil && isKept {
+		p.noteReplacement(after)
+	}
 
 	changesTopic := p.config != nil && p.state != nil && !p.config.Topic.Equal(p.state.Topic)
 	if changesTopic && p.config.Topic.IsUnknown() {
@@ -80,11 +85,20 @@ func (p *tieredStoragePlanner) report(problems []problem.Problem) bool {
 	return !p.resp.Diagnostics.HasError()
 }
 
+// noteReplacement tells the report about a taint or -replace, whose deletion Terraform does not plan.
+func (p *tieredStoragePlanner) noteReplacement(topic string) {
+	if p.cluster != nil && p.cluster.Topics[topic].Settings.IsTiered() {
+		p.session.reported.noteReplacedTiering(topic)
+	}
+}
+
 // planDisable rejects disabling tiered storage without consent, or while the topic's own config enables it.
 func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
 	c, name := p.cluster, p.state.topic()
+	if p.session.settings.Unknown {
+		p.session.reported.noteDeferred(name, false, p.state.DeleteRemoteData.ValueBool())
+	}
 	if p.session.settings.Unknown && p.state.DeleteRemoteData.ValueBool() {
-		p.session.reported.noteDeferred(name, false, true)
 		p.report(plan.WarnUnverifiedLoss(name))
 	}
 	if c == nil || !c.Topics[name].Settings.IsTiered() {
@@ -98,6 +112,7 @@ func (p *tieredStoragePlanner) planDisable(ctx context.Context) {
 
 	problems := append(both.checkOwner(name), c.CheckTieredStorage(name, live, nil, tiers)...)
 	if !problem.HasError(problems) {
+		p.session.noteResult(ctx, c, name, nil, &tiers.Settings)
 		problems = append(problems, p.session.loss.checkTieredStorage(ctx, c, name, c.With(live, tiers.Settings))...)
 	}
 	for i := range problems {
@@ -192,7 +207,7 @@ func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Chang
 	live, exists := c.Topics[name]
 	s.reported.noteSettings(c, name, tiers.Settings, tiers.Unknown)
 	if !exists && topic == nil {
-		s.reported.noteDeferred(name, false, false)
+		s.reported.noteMissing(name)
 		if !s.terraform.SharesProcess() { // where the plan of the topic's own resource is not remembered
 			p.report([]problem.Problem{problem.Warnf("topic", "Topic does not exist yet",
 				"The tiered storage settings of topic %q are checked during apply. "+referToTopic, name)})
@@ -220,6 +235,12 @@ func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Chang
 		}
 		p.config.setReservation(reserved)
 	}
+
+	sent := tiers.Settings
+	if creates(topic) { // a replaced topic gets all settings again
+		sent.Set, _ = p.config.settings()
+	}
+	s.noteResult(ctx, c, name, nil, &sent)
 
 	if tiers.Settings.Empty() || !p.report(s.limiter.checkTieredStorage(ctx, c, name, topic, tiers)) {
 		return

@@ -341,7 +341,8 @@ func (r *topicResource) Delete(ctx context.Context, req resource.DeleteRequest, 
 	defer cancel()
 
 	seen := contents(privateString(ctx, req.Private, contentsKey))
-	resp.Diagnostics.Append(s.reporter.Report(s.loss.recheckDeletion(ctx, c, name, seen), topicAttribute)...)
+	unplanned := s.loss.recheckDeletion(ctx, c, name, seen, s.guard.protectionOf(&state))
+	resp.Diagnostics.Append(s.reporter.Report(unplanned, topicAttribute)...)
 	if resp.Diagnostics.HasError() {
 		return
 	}

@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfrun"
@@ -41,6 +42,10 @@ type findings struct {
 // checkNames rejects a plan in which one resource gives up a name and another takes it. before and after are this
 // resource's prior and planned names, or "". what describes the resource in the message.
 func (g *topicGuard) checkNames(n *nameUse, what, before, after string) []problem.Problem {
+	if before == "" {
+		n.noteNew(after)
+	}
+
 	isGone := g.client != nil && !g.client.Cluster.Exists(before)
 	if isReleased := n.wasCreated(before) || isGone; after == "" && isReleased {
 		return nil // the new resource already has the topic, or it no longer exists
@@ -198,11 +203,7 @@ func stalePlan(name, what string) []problem.Problem {
 // sees no deletion when Terraform plans a taint or -replace. c is nil if the cluster is unknown or unreachable.
 func (g *topicGuard) checkDelete(ctx context.Context, c *clusterInfo, state *topicModel) []problem.Problem {
 	name := state.name()
-	protected := g.settings.DeletionProtection
-	if !state.DeletionProtection.IsNull() {
-		protected = state.DeletionProtection.ValueBool()
-	}
-	if protected {
+	if g.protectionOf(state) == plan.Protected {
 		return []problem.Problem{problem.Errorf("", "Topic is protected from deletion",
 			"Topic %q would be deleted with all its records.\n"+
 				"If that is intended, restore its block as it was, set deletion_protection = false on this topic, "+
@@ -218,6 +219,17 @@ func (g *topicGuard) checkDelete(ctx context.Context, c *clusterInfo, state *top
 	}
 
 	return append(c.CheckDelete(name), g.checkDeletePermission(ctx, c, name)...)
+}
+
+// protectionOf combines the deletion_protection of a resource with that of the provider.
+func (g *topicGuard) protectionOf(topic *topicModel) plan.Protection {
+	switch own := topic.DeletionProtection; {
+	case own.ValueBool(), own.IsNull() && g.settings.DeletionProtection:
+		return plan.Protected
+	case own.IsNull():
+		return plan.Unprotected
+	}
+	return plan.Exempt
 }
 
 // identityMismatch returns the error for deleting a different topic of the same name.

@@ -123,6 +123,7 @@ func (p *topicPlanner) claimNames() bool {
 
 func (p *topicPlanner) planDestroy(ctx context.Context) {
 	p.session.reported.noteDeletion(p.state.name())
+	p.notePriorState()
 	if p.report(p.session.guard.checkDelete(ctx, p.cluster, p.state)) {
 		p.planDeletion(ctx, p.state.name())
 	}
@@ -169,6 +170,7 @@ func (p *topicPlanner) planCreateOrUpdate(ctx context.Context) {
 	p.config.complete(p.state, change.After)
 	if p.hasChanges() || !change.Empty() {
 		p.session.reported.noteChange(p.cluster, change)
+		p.notePriorState()
 	}
 	if !p.report(p.register(change)) {
 		return
@@ -205,12 +207,25 @@ func (p *topicPlanner) planWithoutCluster(ctx context.Context) {
 	mayLose := p.state != nil && plan.MayLoseRecords(p.state.topic(), p.config.topic())
 	if hasChanges {
 		p.session.reported.noteDeferred(p.config.name(), p.state == nil, mayLose)
+		p.notePriorState()
 	}
 
 	p.report(p.session.limiter.deferToApply(p.config.Name, hasChanges))
 	if mayLose {
 		p.report(plan.WarnUnverifiedLoss(p.state.name()))
 	}
+}
+
+// notePriorState tells the report about the attributes that Kafka does not store.
+func (p *topicPlanner) notePriorState() {
+	if p.state == nil {
+		return
+	}
+
+	isProtected := func(m *topicModel) bool { return p.session.guard.protectionOf(m) == plan.Protected }
+	losesProtection := !p.isDestroy() && isProtected(p.state) && !isProtected(p.config) &&
+		!p.config.DeletionProtection.IsUnknown()
+	p.session.reported.notePriorState(p.state.name(), p.state.Throughput.ValueInt64(), losesProtection)
 }
 
 // planNoOp plans a topic for which nothing is sent to Kafka.
@@ -223,6 +238,7 @@ func (p *topicPlanner) planNoOp(ctx context.Context, change plan.Change, hasNewI
 	p.report(p.checkReassignment(ctx))
 	if change.After.BytesPerSecond != change.Before.BytesPerSecond {
 		p.report(p.checkRules(ctx, change)) // the rate decides how fast segments roll
+		p.session.noteResult(ctx, p.cluster, change.After.Name, &change, nil)
 	}
 	p.checkUnknownRate()
 	p.report(p.session.limiter.checkDeclaredRate(ctx, p.cluster, change))
@@ -288,7 +304,8 @@ func (p *topicPlanner) planDeletion(ctx context.Context, name string) {
 		p.session.limiter.openForReport(ctx, p.cluster)
 	}
 
-	problems, seen := p.session.loss.checkDeletion(ctx, p.cluster, name)
+	protection := p.session.guard.protectionOf(cmp.Or(p.state, p.config))
+	problems, seen := p.session.loss.checkDeletion(ctx, p.cluster, name, protection)
 	p.report(problems)
 	if seen == notSeen {
 		return
@@ -327,6 +344,7 @@ func (p *topicPlanner) planStorage(ctx context.Context, change plan.Change) bool
 		return false
 	}
 
+	p.session.noteResult(ctx, p.cluster, change.After.Name, &change, nil)
 	tiers := p.session.planned.of(change.After.Name).tiers
 	return p.report(p.session.limiter.checkTopic(ctx, p.cluster, change, tiers))
 }

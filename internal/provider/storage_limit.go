@@ -33,6 +33,8 @@ type storageLimiter struct {
 	waiting []storagelimit.Proposal // planned before the ledger was needed
 	ledger  *storagelimit.Ledger
 	checks  *storageCheck // of that ledger
+	// noDisks tells the report why that ledger has no measurements, if it has none.
+	noDisks storagelimit.Obstacle
 	// traffic places replicas if the ledger does not know the disks.
 	traffic *storagelimit.Ledger
 }
@@ -55,7 +57,9 @@ func (l *storageLimiter) checkCoverage(
 	var problems []problem.Problem
 	switch quota := l.settings.Quota; {
 	case c.Counts(change.Topic):
-		problems = l.checkDefaults(c)
+		for _, found := range l.checkDefaults(c) {
+			problems = append(problems, found.About(problem.IncompleteCheck, change.Topic))
+		}
 	case quota.Enforced() && quota.HasBudget() && change.AsksForStorage(&c.Cluster):
 		problems = storagelimit.CheckCovered(&c.Cluster, change.Topic)
 	}
@@ -130,6 +134,9 @@ func (l *storageLimiter) bookWaiting(ctx context.Context, c *clusterInfo) {
 		} else {
 			l.ledger = newTrafficLedger(ctx, c, l.client.Usage, l.settings.Quota)
 		}
+		if l.isReported {
+			l.noDisks = whyNoDisks(ctx, c, l.client.Usage, l.usesDisks() || !l.settings.Quota.HasLimit())
+		}
 		asking.Wait()
 
 		l.checks = &storageCheck{
@@ -145,24 +152,13 @@ func (l *storageLimiter) bookWaiting(ctx context.Context, c *clusterInfo) {
 
 // openForReport opens the ledger if the process ends with a report, which shows the disks beside a deletion too.
 func (l *storageLimiter) openForReport(ctx context.Context, c *clusterInfo) {
-	if !l.isReported {
+	if !l.isReported || l.settings.LimitUnknown {
 		return
 	}
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.bookWaiting(ctx, c)
-}
-
-// overview returns what the report shows of the plan so far. It sends no request.
-func (l *storageLimiter) overview() storagelimit.Overview {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-
-	if l.ledger == nil {
-		return storagelimit.Overview{IsEnforced: l.settings.Quota.Enforced()}
-	}
-	return l.ledger.Overview()
 }
 
 // usageSource measures the cluster as it was before this process wrote to it, or as a [view] sees it.

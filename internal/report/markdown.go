@@ -4,10 +4,13 @@
 package report
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
 // Names, paths and messages come from users and brokers. They only appear as code, in which Markdown interprets
@@ -128,4 +131,66 @@ func fitting(texts []string, bytes int) int {
 		}
 	}
 	return len(texts)
+}
+
+// foldedTable has a row for each item that fits into some bytes. It folds all but the first rows, and counts the items
+// that are folded or omitted.
+func foldedTable[T any](head string, items []T, rowOf func(T) string, count func([]T) string, bytes int) string {
+	const (
+		unfolded = 8   // one or two more are not worth a fold
+		frame    = 500 // for the heads, the fold and the counts
+	)
+
+	var rows []string
+	for _, item := range items {
+		text := rowOf(item)
+		if bytes -= len(text); bytes < frame {
+			break
+		}
+		rows = append(rows, text)
+	}
+	if len(rows) == len(items) && len(rows) <= unfolded+2 {
+		return table(head, rows)
+	}
+
+	first := min(unfolded, len(rows))
+	rest := table(head, rows[first:])
+	if omitted := items[len(rows):]; len(omitted) > 0 {
+		rest = paragraphs(rest, fmt.Sprintf("Not shown: %s.\n", count(omitted)))
+	}
+	return paragraphs(table(head, rows[:first]), folded(count(items[first:]), rest))
+}
+
+// cellLines describes the first few items in one cell.
+func cellLines[T any](items []T, describe func(T) string) string {
+	const shown = 3
+
+	var lines []string
+	for _, item := range items[:min(shown, len(items))] {
+		lines = append(lines, describe(item))
+	}
+	if more := len(items) - shown; more > 0 {
+		lines = append(lines, fmt.Sprintf("and %d more", more))
+	}
+	return strings.Join(lines, "<br>")
+}
+
+// cellName shows the name of a topic or an account, which is empty if it is not known yet.
+func cellName(name string) string {
+	if name == "" {
+		return "(known after apply)"
+	}
+	return cellCode(clip(name, topicconfig.MaxNameLength))
+}
+
+func bold(text string) string {
+	if text == "" {
+		return ""
+	}
+	return "**" + text + "**"
+}
+
+// join omits the parts that are empty.
+func join(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "" }), separator)
 }

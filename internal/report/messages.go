@@ -32,10 +32,10 @@ type likeness struct {
 	title   string
 }
 
-// likenessOf groups problems by kind. Those without a kind are grouped by title, as Terraform does.
+// likenessOf groups problems by title, as Terraform does, or by kind if each subject has its own title.
 func likenessOf(p problem.Problem) likeness {
 	like := likeness{isError: p.Severity == problem.Error, kind: p.Kind}
-	if p.Kind == problem.General {
+	if !p.Kind.HasSubjectInTitle() {
 		like.title = p.Title
 	}
 	return like
@@ -104,14 +104,14 @@ func messages(causes []cause) string {
 	texts = texts[:fitting(texts, allMessagesBytes)]
 
 	first := min(unfoldedMessages, len(texts))
-	join := func(texts []string) string { return strings.TrimSuffix(strings.Join(texts, ""), "\n") }
+	together := func(texts []string) string { return strings.TrimSuffix(strings.Join(texts, ""), "\n") }
 	if first == len(causes) {
-		return join(texts)
+		return together(texts)
 	}
 
-	rest := join(texts[first:])
+	rest := together(texts[first:])
 	if omitted := len(causes) - len(texts); omitted > 0 {
 		rest = paragraphs(rest, fmt.Sprintf("Not shown: %s.\n", units.Count(int64(omitted), "more message")))
 	}
-	return paragraphs(join(texts[:first]), folded(units.Count(int64(len(causes)-first), "more message"), rest))
+	return paragraphs(together(texts[:first]), folded(units.Count(int64(len(causes)-first), "more message"), rest))
 }

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -34,7 +35,6 @@ func randomPlan(r *rand.Rand) (p report.Plan, losing int) {
 	}
 
 	p.Server, p.TopicPrefix, p.MayBeIncomplete = text(5000), text(249), true
-	p.Storage.Topics = map[string]storagelimit.TopicGrowth{}
 	length, lossPercent := []int{8, 60, 249}[r.IntN(3)], []int{0, 1, 50, 100}[r.IntN(4)]
 	for i := range upTo(10_000) {
 		t := report.Topic{Name: fmt.Sprintf("%0*d", length, i), IsDeleted: r.IntN(3) == 0}
@@ -48,16 +48,23 @@ func randomPlan(r *rand.Rand) (p report.Plan, losing int) {
 			key := text(100)
 			t.Before[key], t.After[key] = text(100), text(100)
 		}
-		p.Topics, p.Storage.Topics[t.Name] = append(p.Topics, t), storagelimit.TopicGrowth{Bytes: r.Int64()}
+		t.Growth = growth{
+			Bytes: r.Int64(), Certainty: storagelimit.Certainty(r.IntN(4)), Obstacle: storagelimit.Obstacle(r.IntN(13)),
+		}
+		p.Topics = append(p.Topics, t)
 	}
 
+	for range upTo(2000) {
+		edits := slices.Repeat([]report.Edit{{Action: report.Removes, Object: text(500)}}, r.IntN(6))
+		p.Accounts = append(p.Accounts, report.Account{Kind: report.ACLs, Name: text(500), Edits: edits})
+	}
 	for range upTo(400) {
 		p.Problems = append(p.Problems,
 			problem.Problem{Severity: problem.Severity(r.IntN(2)), Title: text(500), Detail: text(8000)})
 	}
 	for range upTo(500) {
 		p.Storage.Fills = append(p.Storage.Fills, storagelimit.Fill{
-			Broker: 1 << 31, Path: text(4000), Size: 1, Now: r.Int64(), WithPlan: r.Int64(), WorstCase: r.Int64(),
+			Broker: 1 << 31, Path: text(4000), Size: 1, Now: r.Int64(), After: r.Int64(), WorstCase: r.Int64(),
 		})
 	}
 	for range r.IntN(8) {
@@ -68,15 +75,14 @@ func randomPlan(r *rand.Rand) (p report.Plan, losing int) {
 
 func TestMarkdown_IsBoundedAndCountsEveryLoss_Slow(t *testing.T) {
 	t.Parallel()
-	lossCount := regexp.MustCompile(`and (?:([\d,]+) of them|it) (?:may |would )?deletes? records`)
+	lossCount := regexp.MustCompile(`(?i)deletes? records in ([\d,]+)`)
 	omitted := regexp.MustCompile(`Not shown: ([\d,]+) more topic`)
-	number := func(pattern *regexp.Regexp, text string) int {
-		match := pattern.FindStringSubmatch(text)
-		if match == nil {
-			return 0
+	number := func(pattern *regexp.Regexp, text string) (sum int) {
+		for _, match := range pattern.FindAllStringSubmatch(text, -1) {
+			n, _ := strconv.Atoi(strings.ReplaceAll(match[1], ",", ""))
+			sum += n
 		}
-		n, _ := strconv.Atoi(strings.ReplaceAll(match[1], ",", ""))
-		return max(n, 1)
+		return sum
 	}
 
 	var largest int
@@ -116,6 +122,7 @@ func TestMarkdown_TextStaysText(t *testing.T) {
 		settings := topicconfig.Settings{text: text}
 		p := report.Plan{
 			Server: text, TopicPrefix: text, Topics: []report.Topic{{Name: text, Before: settings, After: settings}},
+			Accounts: []report.Account{{Name: text, Edits: []report.Edit{{Action: report.Adds, Object: text}}}},
 			Problems: []problem.Problem{{Title: text, Detail: text}},
 			Storage: storagelimit.Overview{
 				Fills: []storagelimit.Fill{{Path: text, Size: 1}}, Gaps: []storagelimit.Gap{{What: "x" + text}},

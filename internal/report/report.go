@@ -5,7 +5,10 @@
 // data source's report attribute both come from [Plan.Markdown].
 //
 // A report is read from the top and abandoned early, so it begins with all that a decision needs (verdict.go). The
-// topics follow (topics.go), then the messages (messages.go), and last the disks (storage.go).
+// topics and accounts follow (topics.go, accounts.go), then the messages (messages.go), and last the disks
+// (storage.go).
+//
+// A report only claims what was checked: the zero value of each of its inputs reads as "not checked".
 package report
 
 import (
@@ -18,7 +21,7 @@ import (
 )
 
 // MaxBytes bounds a report, so that three fit into a comment on GitHub, which has at most 65,536 characters. The topics
-// get what the other parts leave.
+// and accounts get what the other parts leave.
 const MaxBytes = 20_000
 
 // Plan is what a report shows.
@@ -28,9 +31,12 @@ type Plan struct {
 	// Storage is the zero value if the plan did not need the ledger.
 	Storage  storagelimit.Overview
 	Topics   []Topic
+	Accounts []Account
 	Problems []problem.Problem
 	// MayBeIncomplete is set if Terraform can have stopped before it planned every resource. Nothing tells a provider.
 	MayBeIncomplete bool
+	// SeesResources is set if the changes come from the resources. A data source only knows the topics that it lists.
+	SeesResources bool
 }
 
 // Markdown returns the report, which ends with a newline.
@@ -40,7 +46,13 @@ func (p Plan) Markdown() string {
 	after := []string{messages(causes), p.storage(), p.footer()}
 
 	room := MaxBytes - len(paragraphs(slices.Concat(before, after)...)) - len("\n\n")
-	return paragraphs(slices.Concat(before, []string{p.topicTables(topics, room)}, after)...)
+	accounts := p.accountTables(room / 3)
+	return paragraphs(slices.Concat(before, []string{p.topicTables(topics, room-len(accounts)), accounts}, after)...)
+}
+
+// Output is [Plan.Markdown] without non-breaking spaces, which Terraform would print as escape sequences.
+func (p Plan) Output() string {
+	return strings.ReplaceAll(p.Markdown(), unbroken(" "), " ")
 }
 
 func (p Plan) heading() string {
@@ -64,5 +76,5 @@ func (p Plan) footer() string {
 
 // paragraphs joins the parts that are not empty, each of which ends with a newline.
 func paragraphs(parts ...string) string {
-	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "" }), "\n")
+	return join("\n", parts...)
 }

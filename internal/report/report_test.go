@@ -19,6 +19,12 @@ import (
 
 const gib = 1 << 30
 
+type growth = storagelimit.TopicGrowth
+
+var keeps = plan.LossAmount{IsChecked: true}
+
+func by(bytes int64) growth { return growth{Certainty: storagelimit.Computed, Bytes: bytes} }
+
 // render shows non-breaking spaces as tildes.
 func render(p report.Plan) string { return strings.ReplaceAll(p.Markdown(), "\u00a0", "~") }
 
@@ -26,7 +32,7 @@ func TestMarkdown_ShowsEveryPartInOrder(t *testing.T) {
 	t.Parallel()
 	warning := problem.Warnf("", "Storage may run out", "First line.\n\n  figures")
 	got := render(report.Plan{
-		Server: "kafka:9093", TopicPrefix: "shop.", MayBeIncomplete: true,
+		Server: "kafka:9093", TopicPrefix: "shop.", MayBeIncomplete: true, SeesResources: true,
 		Problems: []problem.Problem{
 			warning, warning,
 			problem.Warnf("", `Records will be deleted from topic "shop.few"`, "Few.").
@@ -35,52 +41,61 @@ func TestMarkdown_ShowsEveryPartInOrder(t *testing.T) {
 				About(problem.DeletesRecords, "shop.many"),
 		},
 		Topics: []report.Topic{
-			{Name: "shop.state"},
-			{Name: "shop.guess", IsNew: true},
-			{Name: "shop.open", IsNew: true},
-			{Name: "shop.empty", IsDeleted: true},
+			{Name: "shop.state", Loss: keeps, Growth: storagelimit.NoGrowth()},
+			{Name: "shop.guess", IsNew: true, Loss: keeps, Growth: growth{Bytes: 10, Certainty: storagelimit.Guessed}},
+			{Name: "shop.open", IsNew: true, Loss: keeps, Growth: growth{Obstacle: storagelimit.UnknownRate}},
+			{Name: "shop.empty", IsDeleted: true, Loss: keeps, Growth: storagelimit.NoGrowth()},
 			{
 				Name: "shop.more", Before: topicconfig.Settings{"partitions": "6", "compression.type": "producer"},
 				After: topicconfig.Settings{"partitions": "12", "compression.type": "zstd"},
+				Loss:  keeps, Growth: by(340),
 			},
-			{Name: "shop.few", IsNew: true, IsDeleted: true, Loss: plan.LossAmount{IsPossible: true, Records: 1200}},
 			{
-				Name: "shop.many", Loss: plan.LossAmount{IsPossible: true, Bytes: 12 * gib},
+				Name: "shop.few", IsNew: true, IsDeleted: true,
+				Loss: plan.LossAmount{IsPossible: true, Records: 1200}, Growth: by(5),
+			},
+			{
+				Name: "shop.many", Loss: plan.LossAmount{IsPossible: true, Bytes: 12 * gib}, Growth: by(-36 * gib),
 				Before: topicconfig.Settings{"retention.ms": "1209600000", "retention.bytes": "-1"},
 				After:  topicconfig.Settings{"retention.ms": "86400000", "retention.bytes": "1073741824"},
 			},
 		},
+		Accounts: []report.Account{{Kind: report.User, Name: "User:app", Edits: []report.Edit{
+			{Action: report.Removes, Object: "SCRAM-SHA-512", Revocation: report.Revokes},
+		}}},
 		Storage: storagelimit.Overview{
-			IsEnforced: true, Gaps: []storagelimit.Gap{{What: "Broker 3 is silent."}},
+			IsChecked: true, Gaps: []storagelimit.Gap{{What: "Broker 3 is silent."}},
 			Fills: []storagelimit.Fill{
 				{
-					Broker: 1, Path: "/data", IsScaled: true, IsOpenEnded: true,
-					Size: 1000, Limit: 1045, Now: 800, WithoutPlan: 820, WithPlan: 830,
+					Broker: 1, Path: "/data", IsScaled: true,
+					Size: 1000, Limit: 1045, Now: 800, Before: 820, After: 700, Peak: 830,
 				},
-				{IsBudget: true, Size: 1000, Limit: 850, Now: 100, WithoutPlan: 150, WithPlan: 500, WorstCase: 500},
-			},
-			Topics: map[string]storagelimit.TopicGrowth{
-				"shop.open":  {Bytes: 10, Certainty: storagelimit.OpenEnded},
-				"shop.guess": {Bytes: 10, Certainty: storagelimit.Guessed},
-				"shop.more":  {Bytes: 340}, "shop.few": {Bytes: 5}, "shop.many": {},
+				{IsBudget: true, Size: 1000, Limit: 850, Now: 100, Before: 150, After: 400, Peak: 500},
 			},
 		},
 	})
 
 	want := strings.NewReplacer("´", "`", "…\n", "").Replace(`### Topics ´shop.*´ of Kafka at ´kafka:9093´
 
-**7 planned topic changes fit, and 2 of them delete records.** The fullest disk is expected at 83~% instead of …
-82~%; the limit is 105~%. The size of 1 topic is unknown. There is 1 warning.
+**Deletes records in 2 topics, deletes 1 empty topic, and revokes access for 1 principal.** …
+**Storage was not checked** for 1 topic, because neither a write rate nor a size limit is known. …
+7 topics and 1 user change. Counting only what is known, the fullest disk goes from 82% to 70%, and may reach 83% …
+during the apply (limit 104%). The growth of 1 topic is a guess. There are 3 warnings.
 
-| topic | change | storage |
+| Topic | Change | Storage (all replicas) |
 |---|---|--:|
-| ´shop.many´ | ´retention.bytes´ no limit → 1~GiB<br>´retention.ms´ 14~days → 1~day | **deletes up to 12.0~GiB** |
-| ´shop.few´ | replaced | **deletes 1,200~records**<br>+5~B |
-| ´shop.empty´ | deleted | is empty |
-| ´shop.open´ | new | unknown: no rate and no size limit |
+| ´shop.many´ | ´retention.bytes´ no limit → 1~GiB<br>´retention.ms´ 14~days → 1~day<br>…
+**deletes up to 12.0~GiB of records** | −36.0~GiB |
+| ´shop.few´ | replaced<br>**deletes 1,200~records** | +5~B |
+| ´shop.empty´ | deleted<br>has no records | no growth |
+| ´shop.open´ | new | not checked: no rate and no size limit |
 | ´shop.more´ | ´compression.type´ ´producer´ → ´zstd´<br>´partitions´ 6 → 12 | +340~B |
 | ´shop.guess´ | new | +10~B (a guess) |
 | ´shop.state´ | only in Terraform's state | no growth |
+
+| Principal or client | Type | Change |
+|---|---|---|
+| ´User:app´ | SCRAM user | **removes** ´SCRAM-SHA-512´ |
 
     Warning: Records will be deleted from topic "shop.many"
     Many.
@@ -93,12 +108,14 @@ func TestMarkdown_ShowsEveryPartInOrder(t *testing.T) {
 
 <details><summary>Storage: the budget, 1 disk, what the provider cannot see</summary>
 
-| | now | without this plan | with it | worst case | limit |
-|---|--:|--:|--:|--:|--:|
-| broker~1 (1,000~B)<br>´/data´ | 80.0~% | 82.0~% | 83.0~% | unknown | 104.5~% |
-| budget (1,000~B) | 10.0~% | 15.0~% | 50.0~% | 50.0~% | 85.0~% |
+| | Now | Without this plan | Afterwards | Peak | Worst case | Limit |
+|---|--:|--:|--:|--:|--:|--:|
+| broker~1 (1,000~B)<br>´/data´ | 80.0% | 82.0% | 70.0% | 83.0% | unknown | 104% |
+| budget (1,000~B) | 10.0% | 15.0% | 40.0% | 50.0% | unknown | 85% |
 
 The limit of the disks is scaled up to ´capacity_bytes´.
+
+These figures omit the topics and the growth that could not be checked.
 
     Broker 3 is silent.
 
@@ -113,34 +130,38 @@ The limit of the disks is scaled up to ´capacity_bytes´.
 
 func TestMarkdown_FirstLineIsEnoughToDecide(t *testing.T) {
 	t.Parallel()
-	one, failed := []report.Topic{{Name: "a"}}, []problem.Problem{{Title: "No"}}
-	losing := func(amount plan.LossAmount) []report.Topic { return []report.Topic{{Name: "a", Loss: amount}} }
-	enforced := storagelimit.Overview{IsEnforced: true}
-	exceeded := storagelimit.Overview{IsEnforced: true, IsExceeded: true}
-	budget := func(without, with int64) storagelimit.Overview {
-		return storagelimit.Overview{IsEnforced: true, Fills: []storagelimit.Fill{
-			{IsBudget: true, Size: 2048 * gib, Limit: 1843 * gib, WithoutPlan: without * gib, WithPlan: with * gib},
-		}}
+	type fill = storagelimit.Fill
+	one, failed := []report.Topic{{Name: "a", Loss: keeps, Growth: by(1)}}, []problem.Problem{{Title: "No"}}
+	on := func(fills ...fill) storagelimit.Overview {
+		for i := range fills {
+			fills[i].Size, fills[i].Limit, fills[i].Peak = 1000, 850, max(fills[i].Before, fills[i].After)
+		}
+		return storagelimit.Overview{IsChecked: true, Fills: fills}
 	}
+	roomy, silent := on(fill{Before: 301, After: 302}), on(fill{})
+	silent.Gaps = []storagelimit.Gap{{Kind: storagelimit.UnresponsiveBrokers}}
+	hidden := []problem.Problem{{Severity: problem.Warning, Kind: problem.IncompleteCheck}}
 
 	for _, test := range []struct {
 		plan report.Plan
 		want string
 	}{
-		{report.Plan{}, "**No topic change is planned.**"},
-		{report.Plan{Problems: failed}, "**Rejected. No topic change is planned.**"},
-		{report.Plan{Topics: one, Storage: enforced}, "**1 planned topic change fits, and no records are deleted.**"},
-		{report.Plan{Topics: one}, "passes without a storage check"},
-		{report.Plan{Topics: []report.Topic{{IsDeferred: true}}, Storage: enforced}, "passes without a storage check"},
-		{report.Plan{Topics: one, Storage: exceeded}, "exceeds the limit, which is not enforced"},
-		{report.Plan{Topics: one, Storage: exceeded, Problems: failed}, "**Rejected: 1 planned topic change does not"},
-		{report.Plan{Topics: one, Storage: enforced, Problems: failed}, "**Rejected by an error. There is 1 planned"},
-		{report.Plan{Topics: losing(plan.LossAmount{IsPossible: true})}, "and it may delete records.**"},
-		{report.Plan{Topics: losing(plan.LossAmount{IsPossible: true, Bytes: 1}), Problems: failed}, "it would delete"},
-		{report.Plan{Topics: one, Storage: budget(1700, 1796)}, "The budget is expected at 88~% instead of 83~%;"},
-		{report.Plan{Topics: one, Storage: budget(1700, 1701)}, "at 83.1~% instead of 83.0~%; the limit is 90.0~%."},
-		{report.Plan{Topics: one, Storage: budget(1700, 1844)}, "at 90.04~% instead of 83.01~%; the limit is 89.99~%."},
+		{report.Plan{}, "**No change to topics, access or client quotas is planned.**"},
+		{report.Plan{Topics: one, Storage: roomy}, "**Fits.** 1 topic changes, and no records are deleted."},
+		{report.Plan{Topics: one, Storage: roomy}, "The fullest disk stays at 31% (limit 85%)."},
+		{report.Plan{Topics: one, Storage: roomy, Problems: failed}, "**Rejected by an error.** 1 topic would change."},
+		{report.Plan{Problems: []problem.Problem{{Kind: problem.LimitExceeded}}}, "**Rejected: does not fit.**"},
+		{report.Plan{Topics: one}, "**Storage was not checked** for 1 topic"},
+		{report.Plan{Topics: one, Storage: silent}, "**Storage was only partly checked**, because some disks"},
+		{report.Plan{Topics: one, Storage: roomy, Problems: hidden}, "**Storage was only partly checked**"},
+		{report.Plan{Topics: one, Storage: storagelimit.Overview{ExceedsPartitions: true}}, "the partition limit"},
+		{report.Plan{Topics: one, Storage: on(fill{After: 850})}, "**Fits.**"},
+		{report.Plan{Topics: one, Storage: on(fill{After: 851})}, "to 86% (limit 85%)"},
+		{report.Plan{Topics: one, Storage: on(fill{Before: 990, After: 900})}, "**Passes, but storage is above"},
+		{report.Plan{Topics: one, Storage: on(fill{Before: 800}, fill{After: 600})}, "disk goes from 80% to 60%"},
+		{report.Plan{Topics: one, Storage: on(fill{After: 900}, fill{After: 950})}, "A disk of broker 0 goes"},
 	} {
+		test.plan.SeesResources = true
 		if first, _, _ := strings.Cut(render(test.plan), "\n"); !strings.Contains(first, test.want) {
 			t.Errorf("%s\nwant: %s", first, test.want)
 		}
@@ -181,5 +202,19 @@ func TestMarkdown_IgnoresTheWordingOfMessages(t *testing.T) {
 
 	if !strings.Contains(got, "Lost\n    Unlike \"a\".\n    (and 1 more like this)\n\n    Warning: A lock") {
 		t.Error(got)
+	}
+}
+
+func TestMarkdown_ClaimsNothingByDefault(t *testing.T) {
+	t.Parallel()
+	got := strings.ToLower(report.Plan{
+		SeesResources: true, Topics: []report.Topic{{Name: "a"}},
+		Storage: storagelimit.Overview{IsChecked: true, Fills: []storagelimit.Fill{{Size: 1}}},
+	}.Markdown())
+
+	for _, claim := range []string{"fits", "no growth", "no more storage", "no records"} {
+		if strings.Contains(got, claim) {
+			t.Errorf("the report says %q:\n%s", claim, got)
+		}
 	}
 }

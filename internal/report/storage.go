@@ -5,10 +5,10 @@ package report
 
 import (
 	"fmt"
-	"math/big"
 	"slices"
 	"strings"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
@@ -17,7 +17,8 @@ const (
 	shownFills          = 12
 	pathBytes, gapBytes = 72, 400
 
-	fillsHead = "| | now | without this plan | with it | worst case | limit |\n|---|--:|--:|--:|--:|--:|\n"
+	fillsHead = "| | Now | Without this plan | Afterwards | Peak | Worst case | Limit |\n" +
+		"|---|--:|--:|--:|--:|--:|--:|\n"
 )
 
 // storage is the folded part about the budget, the disks, and what the provider cannot see.
@@ -38,6 +39,9 @@ func (p Plan) storage() string {
 	}
 	if slices.ContainsFunc(fills, func(fill storagelimit.Fill) bool { return fill.IsScaled }) {
 		parts = append(parts, "The limit of the disks is scaled up to `capacity_bytes`.\n")
+	}
+	if p.Storage.Uncounted > 0 || slices.ContainsFunc(p.Topics, Topic.isStorageUnchecked) && len(rows) > 0 {
+		parts = append(parts, "These figures omit the topics and the growth that could not be checked.\n")
 	}
 	for _, gap := range gaps {
 		parts = append(parts, block(clip(strings.Join(strings.Fields(gap.What), " "), gapBytes)))
@@ -70,28 +74,25 @@ func (p Plan) fillRow(fill storagelimit.Fill) string {
 		name += "<br>" + cellCode(clip(fill.Path, pathBytes))
 	}
 
-	percent, worst, limit := percentFormat(fill, 1), "unknown", "none"
-	if !fill.IsOpenEnded {
-		worst = percent(fill.WorstCase)
+	cell := func(bytes int64) string { return units.FormatPercent(bytes, fill.Size, 1) }
+	worst, limit := cell(fill.WorstCase), "none"
+	if slices.ContainsFunc(p.Topics, Topic.isStorageUnchecked) {
+		worst = "unknown"
 	}
-	if p.Storage.IsEnforced {
-		limit = percent(fill.Limit)
+	if p.Storage.IsChecked {
+		limit = limitPercent(fill)
 	}
-	return row(name, percent(fill.Now), percent(fill.WithoutPlan), percent(fill.WithPlan), worst, limit)
+	return row(name, cell(fill.Now), cell(fill.Before), cell(fill.After), cell(fill.Peak), worst, limit)
 }
 
-// percentFormat returns a function that formats bytes as a percentage of a fill's size. It adds decimals, up to three,
-// until the size with the plan differs from that without it, and from the limit.
-func percentFormat(fill storagelimit.Fill, decimals int) func(bytes int64) string {
-	const mostDecimals = 3
-	format := func(bytes int64) string {
-		share := big.NewRat(bytes, max(fill.Size, 1))
-		return share.Mul(share, big.NewRat(100, 1)).FloatString(decimals) + unbroken(" %")
-	}
+func percent(fill storagelimit.Fill, bytes int64) string {
+	return units.FormatPercent(bytes, fill.Size, 0)
+}
 
-	looksEqual := func(other int64) bool { return other != fill.WithPlan && format(other) == format(fill.WithPlan) }
-	for decimals < mostDecimals && (looksEqual(fill.WithoutPlan) || looksEqual(fill.Limit)) {
-		decimals++
+// limitPercent rounds a scaled limit down, so that a size above it never looks equal to it.
+func limitPercent(fill storagelimit.Fill) string {
+	if fill.IsScaled {
+		return grouped(saturating.MulDiv(fill.Limit, 100, fill.Size)) + "%"
 	}
-	return format
+	return percent(fill, fill.Limit)
 }

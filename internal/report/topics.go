@@ -23,28 +23,42 @@ type Topic struct {
 	Name string
 	// A topic that is replaced is both new and deleted.
 	IsNew, IsDeleted bool
-	// IsDeferred is set if it has values that are only known after the apply, so that its storage is not checked.
+	// IsUnplanned is set if the topic is in the state, but Terraform has not told the provider what becomes of it.
+	IsUnplanned bool
+	// ReplacesTiering is set if the tiered storage resource is replaced.
+	ReplacesTiering bool
+	// IsDeferred is set if the change has values that are only known after the apply.
 	IsDeferred bool
 	// Before and After have the attributes and settings that change. One that is not known yet is missing in After.
 	Before, After topicconfig.Settings
-	Loss          plan.LossAmount
+	// LosesProtection is set if deletion_protection is turned off.
+	LosesProtection bool
+
+	Loss   plan.LossAmount
+	Growth storagelimit.TopicGrowth
 }
 
-const (
-	// unfoldedTopics are shown at once. One or two more are not worth a fold.
-	unfoldedTopics = 8
-	shownEdits     = 3
+func (t Topic) losesRecords() bool { return t.Loss.Bytes > 0 || t.Loss.Records > 0 }
 
-	topicsHead = "| topic | change | storage |\n|---|---|--:|\n"
-)
+func (t Topic) mayLoseRecords() bool { return t.Loss.IsPossible }
 
-// rankedTopics puts losses first, then growth of unknown size, and then the largest growth.
+func (t Topic) isLossUnchecked() bool { return !t.Loss.IsChecked && !t.Loss.IsPossible }
+
+func (t Topic) isStorageUnchecked() bool { return t.Growth.Certainty == storagelimit.NotChecked }
+
+func (t Topic) mayGrow() bool { return !t.Growth.CannotGrow }
+
+// fillsAgain reports whether a topic only frees storage because it is replaced by an empty one.
+func (t Topic) fillsAgain() bool {
+	return t.IsNew && t.Growth.Bytes < 0 && t.Growth.Certainty != storagelimit.ByReservation
+}
+
+// rankedTopics puts losses first, then what was not checked, and then the largest change of size.
 func (p Plan) rankedTopics() []Topic {
 	rank := func(t Topic) []int64 {
-		growth := p.Storage.Topics[t.Name]
-		isUnknown := t.IsDeferred || growth.Certainty == storagelimit.OpenEnded
 		return []int64{
-			flag(t.Loss.IsPossible), t.Loss.Bytes, t.Loss.Records, flag(t.IsDeleted), flag(isUnknown), growth.Bytes,
+			flag(t.Loss.IsPossible), t.Loss.Bytes, t.Loss.Records, flag(t.IsDeleted), flag(t.LosesProtection),
+			flag(t.isStorageUnchecked()), max(t.Growth.Bytes, -t.Growth.Bytes),
 		}
 	}
 	return slices.SortedFunc(slices.Values(p.Topics), func(a, b Topic) int {
@@ -59,58 +73,48 @@ func flag(isSet bool) int64 {
 	return 0
 }
 
-// topicTables has a row for each topic that fits into some bytes, and counts the others.
 func (p Plan) topicTables(topics []Topic, bytes int) string {
-	const frame = 400 // for the heads, the fold and the count
-
-	var rows []string
-	for _, t := range topics[:min(len(topics), bytes/len(row("", "", "")))] {
-		rows = append(rows, row(t.describeName(), t.describeChange(), p.describeCost(t)))
-	}
-	rows = rows[:fitting(rows, bytes-frame)]
-
-	if len(rows) == len(topics) && len(rows) <= unfoldedTopics+2 {
-		return table(topicsHead, rows)
+	basis := "all replicas"
+	if p.Storage.CountsOneReplica {
+		basis = "one replica"
 	}
 
-	first := min(unfoldedTopics, len(rows))
-	rest := table(topicsHead, rows[first:])
-	if omitted := topics[len(rows):]; len(omitted) > 0 {
-		rest = paragraphs(rest, fmt.Sprintf("Not shown: %s.\n", countTopics(omitted)))
-	}
-	return paragraphs(table(topicsHead, rows[:first]), folded(countTopics(topics[first:]), rest))
+	head := row("Topic", "Change", "Storage ("+basis+")") + "|---|---|--:|\n"
+	return foldedTable(head, topics, Topic.row, countTopics, bytes)
 }
 
 func countTopics(topics []Topic) string {
-	text := units.Count(int64(len(topics)), "more topic")
-	losing := slices.IndexFunc(topics, func(t Topic) bool { return !t.Loss.IsPossible })
-	if losing < 0 {
-		losing = len(topics)
+	text := counted(len(topics), "more topic")
+	if losing := count(topics, Topic.mayLoseRecords); losing > 0 {
+		return fmt.Sprintf("%s, of which %s may lose records", text, grouped(int64(losing)))
 	}
-
-	if losing == 0 {
-		return text
-	}
-	return fmt.Sprintf("%s, of which %s may lose records", text, grouped(int64(losing)))
+	return text
 }
 
-func (t Topic) describeName() string {
-	if t.Name == "" {
-		return "(known after apply)"
+func (t Topic) row() string {
+	var protection string
+	if t.LosesProtection {
+		protection = bold("deletion protection is removed")
 	}
-	return cellCode(clip(t.Name, topicconfig.MaxNameLength))
+	return row(cellName(t.Name), join("<br>", t.describeChange(), protection, t.describeLoss()), t.describeGrowth())
 }
 
 func (t Topic) describeChange() string {
 	switch {
+	case t.IsUnplanned:
+		return "renamed while tainted, or no longer managed"
 	case t.IsNew && t.IsDeleted:
 		return "replaced"
 	case t.IsDeleted:
 		return "deleted"
 	case t.IsNew:
 		return "new"
+	case t.ReplacesTiering:
+		return "tiered storage is disabled and enabled again"
 	case len(t.Before) == 0 && t.IsDeferred:
 		return "known after apply"
+	case len(t.Before) == 0 && t.LosesProtection:
+		return ""
 	case len(t.Before) == 0:
 		return "only in Terraform's state"
 	}
@@ -121,15 +125,10 @@ func (t Topic) describeChange() string {
 		return cmp.Or(cmp.Compare(mayLose(b), mayLose(a)), cmp.Compare(a, b))
 	})
 
-	var edits []string
-	for _, key := range keys[:min(shownEdits, len(keys))] {
-		edits = append(edits, fmt.Sprintf("%s %s → %s",
-			cellCode(clip(key, 2*cellColumns)), describeValue(t.Before, key), describeValue(t.After, key)))
-	}
-	if more := len(keys) - shownEdits; more > 0 {
-		edits = append(edits, fmt.Sprintf("and %d more", more))
-	}
-	return strings.Join(edits, "<br>")
+	return cellLines(keys, func(key string) string {
+		return fmt.Sprintf("%s %s → %s",
+			cellCode(clip(key, 2*cellColumns)), describeValue(t.Before, key), describeValue(t.After, key))
+	})
 }
 
 func describeValue(settings topicconfig.Settings, key string) string {
@@ -151,19 +150,7 @@ func describeValue(settings topicconfig.Settings, key string) string {
 	return code(clip(value, cellColumns/2))
 }
 
-func (p Plan) describeCost(t Topic) string {
-	loss, growth := t.describeLoss(), p.describeGrowth(t)
-	switch {
-	case loss != "" && growth != "":
-		return "**" + loss + "**<br>" + growth
-	case loss != "":
-		return "**" + loss + "**"
-	case t.IsDeleted && !t.IsNew:
-		return "is empty"
-	}
-	return cmp.Or(growth, "no growth")
-}
-
+// describeLoss counts each record once, as the warning about it does.
 func (t Topic) describeLoss() string {
 	deletes := "deletes up to "
 	if t.IsDeleted {
@@ -172,38 +159,35 @@ func (t Topic) describeLoss() string {
 
 	switch {
 	case t.Loss.Bytes > 0:
-		return deletes + readable(t.Loss.Bytes)
+		return bold(deletes + readable(t.Loss.Bytes) + " of records")
 	case t.Loss.Records > 0:
-		return deletes + unbroken(units.Count(t.Loss.Records, "record"))
+		return bold(deletes + unbroken(units.Count(t.Loss.Records, "record")))
 	case t.Loss.IsPossible:
-		return "may delete records"
+		return bold("may delete records")
+	case t.isLossUnchecked():
+		return "data loss not checked"
+	case t.IsDeleted:
+		return "has no records"
 	}
 	return ""
 }
 
-// describeGrowth returns "" if the topic does not grow.
-func (p Plan) describeGrowth(t Topic) string {
-	switch growth := p.Storage.Topics[t.Name]; {
-	case p.isUnchecked(t):
-		return "not checked"
-	case growth.Certainty == storagelimit.OpenEnded:
-		return "unknown: no rate and no size limit"
-	case growth.Certainty == storagelimit.NotCounted:
-		return "not counted"
+func (t Topic) describeGrowth() string {
+	switch growth := t.Growth; {
+	case t.isStorageUnchecked():
+		return "not checked: " + obstacles[growth.Obstacle].brief
+	case t.fillsAgain():
+		return "−" + readable(-growth.Bytes) + " until it fills again"
+	case growth.Bytes < 0:
+		return "−" + readable(-growth.Bytes)
 	case growth.Certainty == storagelimit.Guessed:
 		return "+" + readable(growth.Bytes) + " (a guess)"
 	case growth.Bytes > 0:
 		return "+" + readable(growth.Bytes)
+	case growth.Certainty == storagelimit.ByReservation:
+		return "same reservation"
 	}
-	return ""
-}
-
-// isUnchecked reports whether a topic's settings have not reached the ledger, as when an error came first.
-func (p Plan) isUnchecked(t Topic) bool {
-	_, isBooked := p.Storage.Topics[t.Name]
-	_, changesRate := t.Before[topicconfig.Throughput]
-	changesKafka := t.IsNew || int64(len(t.Before)) > flag(changesRate)
-	return t.IsDeferred || changesKafka && !isBooked
+	return "no growth"
 }
 
 func readable(bytes int64) string { return unbroken(units.Readable(big.NewInt(bytes))) }

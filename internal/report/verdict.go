@@ -6,127 +6,141 @@ package report
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// firstLine is enough to decide. Its subject is the changes that were planned, because there may be others.
+// firstLine is enough to decide. It begins with what cannot be undone, and continues with the storage.
 func (p Plan) firstLine(causes []cause) string {
-	sentences := []string{"**" + p.verdict() + "**", p.describeFill(), p.describeOpenEnded(), describeWarnings(causes)}
-	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ") + "\n"
+	harm := p.describeHarm()
+	return join(" ",
+		p.describeRejection(), bold(harm), p.describeStorage(harm == ""), p.describeUnchecked(),
+		p.describeChanges(), p.describeFill(), p.describeGuesses(), describeWarnings(causes), p.describeScope(),
+	) + "\n"
 }
 
-func (p Plan) verdict() string {
-	count, isRejected := len(p.Topics), problem.HasError(p.Problems)
-	switch {
-	case count == 0 && isRejected:
-		return "Rejected. No topic change is planned."
-	case count == 0:
-		return "No topic change is planned."
-	}
+func (p Plan) isRejected() bool { return problem.HasError(p.Problems) }
 
-	subject := units.Count(int64(count), "planned topic change")
-	isExceeded := p.Storage.IsEnforced && p.Storage.IsExceeded
+func (p Plan) describeRejection() string {
 	switch {
-	case isRejected && isExceeded:
-		return fmt.Sprintf("Rejected: %s %s not fit, and %s.", subject, verb(count, "does", "do"), p.losses(true))
-	case isRejected:
-		return fmt.Sprintf("Rejected by an error. There %s %s, and %s.", verb(count, "is", "are"), subject,
-			p.losses(true))
-	case isExceeded:
-		return fmt.Sprintf("%s %s the limit, which is not enforced, and %s.",
-			subject, verb(count, "exceeds", "exceed"), p.losses(false))
-	case p.Storage.IsEnforced && !slices.ContainsFunc(p.Topics, p.isUnchecked):
-		return fmt.Sprintf("%s %s, and %s.", subject, verb(count, "fits", "fit"), p.losses(false))
+	case !p.isRejected():
+		return ""
+	case p.hasProblem(problem.Error, problem.LimitExceeded):
+		return bold("Rejected: does not fit.")
 	}
-	return fmt.Sprintf("%s %s without a storage check, and %s.",
-		subject, verb(count, "passes", "pass"), p.losses(false))
+	return bold("Rejected by an error.")
 }
 
-// losses counts every change that may delete records, also those that the tables omit.
-func (p Plan) losses(isRejected bool) string {
-	var possible, measured int
+func (p Plan) hasProblem(severity problem.Severity, kind problem.Kind) bool {
+	return slices.ContainsFunc(p.Problems, func(found problem.Problem) bool {
+		return found.Severity == severity && found.Kind == kind
+	})
+}
+
+// describeHarm counts every loss of records, access or protection, also those that the tables omit.
+func (p Plan) describeHarm() string {
+	var parts []string
+	add := func(verb, what string, certain, possible int, noun string) {
+		does := verb + "s"
+		if p.isRejected() {
+			does = "would " + verb
+		}
+
+		if certain > 0 {
+			parts, noun = append(parts, join(" ", does, what, counted(certain, noun))), "more "+noun
+		}
+		if possible > 0 {
+			parts = append(parts, join(" ", "may", verb, what, counted(possible, noun)))
+		}
+	}
+
+	losing := count(p.Topics, Topic.losesRecords)
+	add("delete", "records in", losing, count(p.Topics, Topic.mayLoseRecords)-losing, "topic")
+	add("delete", "", count(p.Topics, func(t Topic) bool {
+		return t.IsDeleted && t.Loss.IsChecked && !t.Loss.IsPossible
+	}), 0, "empty topic")
+
+	revoked, mayBeRevoked := p.revoked()
+	add("revoke", "access for", revoked, mayBeRevoked, "principal")
+	add("remove", "deletion protection from", count(p.Topics, func(t Topic) bool { return t.LosesProtection }), 0,
+		"topic")
+
+	return sentence(enumerate(parts, ", and "))
+}
+
+// describeChanges only denies a loss of records if every resource was seen, and every change was checked.
+func (p Plan) describeChanges() string {
+	changes := len(p.Topics) + len(p.Accounts)
+	switch {
+	case changes == 0 && p.isRejected():
+		return ""
+	case changes == 0 && p.SeesResources:
+		return bold("No change to topics, access or client quotas is planned.")
+	case changes == 0:
+		return bold("The listed topics keep their settings.")
+	}
+
+	text := enumerate(p.changedThings(), " and ")
+	if p.isRejected() {
+		return sentence(text + " would change")
+	}
+
+	plurals := count(p.Accounts, func(a Account) bool { return a.Kind == ACLs })
+	text += verb(changes+plurals, " changes", " change")
+
+	keepsRecords := count(p.Topics, Topic.mayLoseRecords)+count(p.Topics, Topic.isLossUnchecked) == 0
+	switch {
+	case len(p.Topics) == 0 && p.describeHarm() == "":
+		return bold(sentence(text))
+	case len(p.Topics) > 0 && p.SeesResources && keepsRecords:
+		text += ", and no records are deleted"
+	}
+	return sentence(text)
+}
+
+// changedThings counts the rows of each kind. A row whose name is unknown may turn out to be one of the others.
+func (p Plan) changedThings() (things []string) {
+	add := func(prefix, noun string, names []string) {
+		if len(names) > 1 && slices.Contains(names, "") {
+			prefix += "up to "
+		}
+		if len(names) > 0 {
+			things = append(things, prefix+counted(len(names), noun))
+		}
+	}
+
+	var topics []string
 	for _, t := range p.Topics {
-		if t.Loss.IsPossible {
-			possible++
-		}
-		if t.Loss.Bytes > 0 || t.Loss.Records > 0 {
-			measured++
-		}
+		topics = append(topics, t.Name)
+	}
+	accounts := map[AccountKind][]string{}
+	for _, a := range p.Accounts {
+		accounts[a.Kind] = append(accounts[a.Kind], a.Name)
 	}
 
-	deletes := verb(possible, "deletes", "delete")
-	switch {
-	case possible == 0 && isRejected:
-		return "no records would be deleted"
-	case possible == 0:
-		return "no records are deleted"
-	case measured < possible:
-		deletes = "may delete"
-	case isRejected:
-		deletes = "would delete"
-	}
-
-	if len(p.Topics) == 1 {
-		return "it " + deletes + " records"
-	}
-	return fmt.Sprintf("%s of them %s records", grouped(int64(possible)), deletes)
+	add("", "topic", topics)
+	add("", "user", accounts[User])
+	add("", "client quota", accounts[ClientQuota])
+	add("the ACLs of ", "principal", accounts[ACLs])
+	return things
 }
 
-func (p Plan) describeFill() string {
-	if len(p.Storage.Fills) == 0 {
-		return ""
-	}
-
-	fill := p.Storage.Fills[0]
-	name, percent := "The fullest disk", percentFormat(fill, 0)
-	if fill.IsBudget {
-		name = "The budget"
-	}
-
-	text := fmt.Sprintf("%s is expected at %s", name, percent(fill.WithPlan))
-	if fill.WithPlan != fill.WithoutPlan {
-		text += " instead of " + percent(fill.WithoutPlan)
-	}
-	if !p.Storage.IsEnforced {
-		return text + "."
-	}
-	return fmt.Sprintf("%s; the limit is %s.", text, percent(fill.Limit))
-}
-
-func (p Plan) describeOpenEnded() string {
-	var count int64
-	for _, growth := range p.Storage.Topics {
-		if growth.Certainty == storagelimit.OpenEnded {
-			count++
-		}
-	}
-	if count == 0 {
-		return ""
-	}
-	return fmt.Sprintf("The size of %s is unknown.", units.Count(count, "topic"))
-}
-
-// describeWarnings omits those about data loss, which the verdict has.
 func describeWarnings(causes []cause) string {
-	var count int
+	var warnings int
 	for _, c := range causes {
-		if c.Severity != problem.Error && !c.Kind.IsDataLoss() {
-			count++
+		if c.Severity != problem.Error {
+			warnings += 1 + c.others
 		}
 	}
-	if count == 0 {
+	if warnings == 0 {
 		return ""
 	}
-	return fmt.Sprintf("There %s %s.", verb(count, "is", "are"), units.Count(int64(count), "warning"))
+	return fmt.Sprintf("There %s %s.", verb(warnings, "is", "are"), counted(warnings, "warning"))
 }
 
-func verb(count int, singular, plural string) string {
-	if count == 1 {
-		return singular
+func (p Plan) describeScope() string {
+	if p.SeesResources {
+		return ""
 	}
-	return plural
+	return "Only the listed topics are covered: check the plan for deletions and other resources."
 }

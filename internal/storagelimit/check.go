@@ -98,6 +98,7 @@ func (c Checker) checkStorage(b *booking) []problem.Problem {
 		found.Severity = problem.Warning
 	}
 
+	found.Kind = problem.LimitExceeded
 	own := exceededBy(b, budgetBytes, diskBytes)
 	if c.Repeats.Claim(c.Subject, found) {
 		on := cmp.Or(own, critical)
@@ -135,6 +136,7 @@ func (c Checker) checkCount(b *booking, kind kind) []problem.Problem {
 
 	found := problem.Problem{
 		Severity: c.Enforcement.severity(), At: "partitions", Title: titlePartitions, Cause: "partitions",
+		Kind:  problem.LimitExceeded,
 		Brief: fmt.Sprintf("Topic %q does not fit either. "+problem.SeeOtherError, b.topic.name),
 	}
 	if kind == replicaCount {

@@ -55,7 +55,8 @@ func scenarios() []scenario {
 		change("old", topic(6, 1, 7*day, unlimited), 0))
 	for _, p := range []platform.Platform{platform.EventStreams, platform.MSKExpress} {
 		f := small().with("old", timed(7), 222*mib, 2*day).edit(func(f *fixture) { f.Platform = p })
-		add("only reservations on "+p.Name, f, reserved, passes, "",
+		want := map[string]string{"event_streams": passes, "msk_express": unknown}[p.Name]
+		add("only reservations on "+p.Name, f, reserved, want, "",
 			change("new", sized(1, 1, 761), 0), change("old", timed(700), 9999))
 	}
 

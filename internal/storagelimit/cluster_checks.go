@@ -12,6 +12,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
@@ -38,6 +39,7 @@ func CheckVisibility(
 
 	found := problem.Warnf("", "Some topics are not counted", "%s, so the totals are too low. %s",
 		reason, c.Principal.Grant(prefix+"*", "Describe", "DescribeConfigs")).Shared()
+	found.Kind = problem.IncompleteCheck
 	if c.TopicPrefix == "" {
 		found.Detail += "\nTo count only your team's topics instead, set topic_prefix and its budget in storage_quota."
 	}
@@ -77,14 +79,18 @@ func CheckCapacity(c *plan.Cluster, limit Limit, disks measurement.Disks) []prob
 	// A platform that does not count replicas is unsafe for any other cluster. Such a platform gives topics a
 	// size limit by default and Kafka does not, so a cluster without one is probably not that platform.
 	p := c.Platform
-	documented, _ := p.Defaults.Integer(topicconfig.RetentionBytes)
 	actual, err := c.NewTopic.Settings.Integer(topicconfig.RetentionBytes)
-	if !p.Reservation.CountsReplicas && documented >= 0 && err == nil && actual < 0 {
+	if !p.Reservation.CountsReplicas && limitsSizeByDefault(p) && err == nil && actual < 0 {
 		return []problem.Problem{problem.Warnf("", "Cluster does not look like "+p.Title,
 			"If it is not, remove platform = %q. That platform does not count replicas, so the disks can fill up "+
 				"below the limit.", p.Name).Shared()}
 	}
 	return nil
+}
+
+func limitsSizeByDefault(p platform.Platform) bool {
+	bytes, _ := p.Defaults.Integer(topicconfig.RetentionBytes)
+	return bytes >= 0
 }
 
 // CheckCordons rejects a replication factor that needs a cordoned broker. Kafka rejects every assignment that lists

@@ -39,7 +39,11 @@ func (l *layout) demandOf(b *booking, f footprints, raisesRate bool) demand {
 	if len(l.all) == 0 {
 		return nil
 	}
+	return l.place(b, f).build(func(sizes comparison, on *constraint) load { return sizes.loadOn(on, raisesRate) })
+}
 
+// place decides where the replicas of a topic count.
+func (l *layout) place(b *booking, f footprints) *demandBuilder {
 	builder := &demandBuilder{layout: l, placed: map[*constraint]comparison{}}
 	targets := b.change.targets
 	if isPlanned := f.after.replicas > 0; targets == nil && isPlanned && f.after.replicas < f.before.replicas {
@@ -57,14 +61,14 @@ func (l *layout) demandOf(b *booking, f footprints, raisesRate bool) demand {
 		spread := l.spread(f.before.partitions, added, f.after.replicas)
 		builder.addNew(spread, added*min(f.after.replicas, l.usableBrokers()), f.after.added)
 	}
-	return builder.build(raisesRate)
+	return builder
 }
 
 // build adds up the placed replicas, and then the shares of the others in the room that is left.
-func (d *demandBuilder) build(raisesRate bool) demand {
+func (d *demandBuilder) build(loadOf func(comparison, *constraint) load) demand {
 	placed := map[*constraint]load{}
 	for on, sizes := range d.placed {
-		placed[on] = sizes.loadOn(on, raisesRate)
+		placed[on] = loadOf(sizes, on)
 	}
 
 	loads := maps.Clone(placed)

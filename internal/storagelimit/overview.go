@@ -5,20 +5,31 @@ package storagelimit
 
 import (
 	"cmp"
+	"math/big"
 	"slices"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 )
 
-// Overview is what a report shows of a ledger.
+// Overview is what a report shows of a ledger. In the zero value, nothing was checked.
 type Overview struct {
-	// IsEnforced is set if a limit is checked, and IsExceeded if the plan does not fit within one.
-	IsEnforced, IsExceeded bool
+	// IsChecked is set if the fills were compared with a limit. Otherwise, Obstacle says why not.
+	IsChecked bool
+	Obstacle  Obstacle
+	// ExceedsPartitions is set if the plan exceeds max_partitions or max_replicas_per_broker.
+	ExceedsPartitions bool
+
 	// Fills are the budget and the disks, the one that decides first.
 	Fills []Fill
-	// Topics has the growth of those whose settings change, by name.
+	// Topics has the growth of each topic that has an [Outcome], by name.
 	Topics map[string]TopicGrowth
-	Gaps   []Gap
+	// CountsOneReplica is set if the sizes are reservations on a platform that does not count replicas.
+	CountsOneReplica bool
+
+	Gaps []Gap
+	// Uncounted is the number of existing topics that the budget omits, for lack of a size limit and a measurement.
+	Uncounted int
 }
 
 // Fill is the budget or a disk, in bytes.
@@ -27,104 +38,106 @@ type Fill struct {
 	Broker   int64
 	Path     string // empty unless the broker has several log directories
 
-	Size, Limit                           int64
-	Now, WithoutPlan, WithPlan, WorstCase int64
-	// IsOpenEnded is set if there is no worst case, because a topic of the plan may grow by any amount.
-	IsOpenEnded bool
+	Size, Limit int64
+	// Now is what is stored or reserved today.
+	Now int64
+	// Before and After are the expected sizes without the plan, and once Kafka has deleted what the plan frees.
+	Before, After int64
+	// Peak is the highest expected size in between. It is never less than what the verdict compares with the limit.
+	Peak, WorstCase int64
+
+	// IsExceeded is set if the plan adds to a size above the limit, and IsRejected if that is an error by default.
+	IsExceeded, IsRejected bool
 	// IsScaled is set if the limit assumes that the disk grows to its share of capacity_bytes.
 	IsScaled bool
 }
 
-// Certainty is how well the growth of a topic is known.
-type Certainty int
-
-// The certainties.
-const (
-	// Computed growth follows from a rate or a reservation.
-	Computed Certainty = iota
-	// Guessed growth is that of an average topic, within a size limit.
-	Guessed
-	// OpenEnded growth has neither a rate nor a size limit.
-	OpenEnded
-	// NotCounted growth is outside every limit.
-	NotCounted
-)
-
-// TopicGrowth is what a plan adds with one topic, over all replicas that count.
-type TopicGrowth struct {
-	Bytes     int64
-	Certainty Certainty
-}
-
-// Overview sums up the changes that were added.
-func (l *Ledger) Overview() Overview {
-	_, status := mostCritical(slices.Concat(l.storage, l.replicas.all, []*constraint{l.partitions}))
+// Overview sums up the changes that were added. noDisks is why the ledger has no measurements, if it has none.
+func (l *Ledger) Overview(outcomes map[string]Outcome, noDisks Obstacle) Overview {
+	_, counts := mostCritical(append([]*constraint{l.partitions}, l.replicas.all...))
 	o := Overview{
-		IsEnforced: l.settings.Enforced(), IsExceeded: status == exceeded, Gaps: l.gaps,
-		Topics: map[string]TopicGrowth{},
+		ExceedsPartitions: l.settings.Enforced() && counts == exceeded, Topics: map[string]TopicGrowth{}, Gaps: l.gaps,
+		CountsOneReplica: !l.isMeasured() && !l.cluster.Platform.Reservation.CountsReplicas,
 	}
 
-	isOpenEnded := map[*constraint]bool{}
-	for name, b := range l.bookings {
-		if len(b.change.States) == 0 {
-			continue
-		}
-
-		o.Topics[name] = l.growthOf(b)
-		for _, own := range b.demand {
-			isOpenEnded[own.on] = isOpenEnded[own.on] || o.Topics[name].Certainty == OpenEnded
-		}
+	moved := shifts{}
+	for _, on := range l.storage {
+		moved[on] = &shift{}
+	}
+	for name, outcome := range outcomes {
+		b := cmp.Or(l.bookings[name], &booking{topic: &topic{name: name}})
+		o.Topics[name] = l.growthOf(b, outcome, l.bookOutcome(moved, b, outcome), noDisks)
 	}
 
-	storage := slices.DeleteFunc(slices.Clone(l.storage), func(c *constraint) bool { return c.isHidden })
-	slices.SortStableFunc(storage, func(a, b *constraint) int {
-		return cmp.Compare(b.pressure(), a.pressure())
+	for _, on := range l.storage {
+		if !on.isHidden {
+			o.Fills = append(o.Fills, l.fillOf(on, moved[on]))
+		}
+	}
+	slices.SortStableFunc(o.Fills, func(a, b Fill) int {
+		return cmp.Or(cmp.Compare(b.urgency(), a.urgency()), cmp.Compare(b.pressure(), a.pressure()))
 	})
-	if on, status := mostCritical(storage); status == exceeded { // a fuller disk may be one that the plan leaves alone
-		i := slices.Index(storage, on)
-		storage = slices.Insert(slices.Delete(storage, i, i+1), 0, on)
-	}
 
-	for _, on := range storage {
-		o.Fills = append(o.Fills, l.fillOf(on, isOpenEnded[on]))
-	}
+	o.IsChecked, o.Obstacle = l.settings.Enforced() && len(o.Fills) > 0, noDisks
+	o.Uncounted = l.uncounted()
 	return o
 }
 
-// pressure is the expected size in millionths of the limit.
-func (c *constraint) pressure() int64 {
-	return saturating.MulDiv(c.expected.value(), 1e6, max(c.limit, 1))
+// urgency puts what the plan exceeds before a fuller disk that the plan leaves alone.
+func (f Fill) urgency() int {
+	switch {
+	case f.IsRejected:
+		return 3
+	case f.IsExceeded:
+		return 2
+	case f.After > f.Limit:
+		return 1
+	}
+	return 0
 }
 
-func (l *Ledger) fillOf(on *constraint, isOpenEnded bool) Fill {
-	fill := Fill{
+// pressure is the peak in millionths of the limit.
+func (f Fill) pressure() int64 { return saturating.MulDiv(f.Peak, 1e6, max(f.Limit, 1)) }
+
+func (l *Ledger) fillOf(on *constraint, moved *shift) Fill {
+	shifted := func(by *total) int64 { return max(0, saturate(new(big.Int).Add(on.expected.exact(), by.exact()))) }
+	f := Fill{
 		IsBudget: on.kind == budgetBytes, Broker: on.broker, Path: on.path,
-		Size: on.size, Limit: on.limit, IsScaled: on.isScaled(), IsOpenEnded: isOpenEnded,
-		Now: on.used, WithoutPlan: on.withoutPlan(), WithPlan: on.expected.value(), WorstCase: on.worst.value(),
+		Size: on.size, Limit: on.limit, IsScaled: on.isScaled(),
+		Now: on.used, Before: shifted(&moved.before), After: shifted(&moved.after),
 	}
-	if fill.IsBudget {
-		fill.Now = l.current.value()
+	if f.IsBudget {
+		f.Now = l.budgetUsedNow()
 	}
-	return fill
+
+	f.Peak = max(on.expected.value(), f.After)
+	f.WorstCase = max(on.worst.value(), f.Peak)
+	f.IsRejected = on.judge() == exceeded
+	f.IsExceeded = on.judge() >= smallAboveLimit || f.After > max(f.Limit, f.Before)
+	return f
 }
 
-func (l *Ledger) growthOf(b *booking) TopicGrowth {
-	growth := TopicGrowth{Bytes: max(b.total.added, b.deferred())}
-	isCovered := l.covers(b.topic.name)
-	for _, own := range b.demand {
-		if !isCovered && own.on.kind == diskBytes {
-			growth.Bytes = saturating.Add(growth.Bytes, own.added)
+// budgetUsedNow adds up the reservations, and what the topics store that no reservation bounds.
+func (l *Ledger) budgetUsedNow() (bytes int64) {
+	for name, b := range l.bookings {
+		own := b.current
+		if l.covers(name) && (own == 0 || b.topic.Bounds.CompactsOnly) {
+			own = max(own, b.topic.Stored.Bytes)
+		}
+		bytes = saturating.Add(bytes, own)
+	}
+	return bytes
+}
+
+func (l *Ledger) uncounted() (topics int) {
+	if l.measurements != nil || l.budget == nil {
+		return 0
+	}
+
+	for name, b := range l.bookings {
+		if b.topic.exists && l.covers(name) && b.topic.reserved == reservation.Unbounded {
+			topics++
 		}
 	}
-
-	isGuess := b.isEstimate && b.reserved == 0
-	switch {
-	case !isCovered && len(l.disks.all) == 0:
-		growth.Certainty = NotCounted
-	case b.unbounded, warnUnknownGrowth(l, b) != nil, isGuess && !l.cluster.BoundsOf(b.state).HasSizeLimit():
-		growth.Certainty = OpenEnded
-	case isGuess:
-		growth.Certainty = Guessed
-	}
-	return growth
+	return topics
 }

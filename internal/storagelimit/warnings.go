@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
@@ -16,7 +17,8 @@ import (
 // warnings are about a change that passes.
 func (c Checker) warnings(b *booking) []problem.Problem {
 	l := c.Ledger
-	own, ofPlan := slices.Concat(warnReplaced(l, b), warnFirstReservation(l, b)), c.warnReplicaPlacement(b)
+	own := slices.Concat(warnReplaced(l, b), warnFirstReservation(l, b), warnUncountedGrowth(l, b))
+	ofPlan := c.warnReplicaPlacement(b)
 	if on, status := mostCritical(l.storage); l.projects() && status != exceeded {
 		own, ofPlan = append(own, warnUnknownGrowth(l, b)...), append(ofPlan, c.warnStorage(on, status, b)...)
 	}
@@ -79,6 +81,27 @@ func (c Checker) warnReplicaPlacement(b *booking) []problem.Problem {
 	})
 }
 
+const titleUnknownGrowth = "Topic growth is unknown"
+
+// warnUncountedGrowth warns about a longer retention that a budget cannot see, because only reservations count. A
+// service that limits the size of topics by default enforces their reservations itself, and its verdict is final.
+func warnUncountedGrowth(l *Ledger, b *booking) []problem.Problem {
+	t := b.topic
+	if l.budget == nil || l.projects() || limitsSizeByDefault(l.cluster.Platform) || !t.exists || !l.covers(t.name) {
+		return nil
+	}
+
+	for _, state := range b.change.States {
+		if reserve(l.cluster, state) == reservation.Unbounded && l.cluster.BoundsOf(state).RetainsMoreThan(t.Bounds) {
+			return []problem.Problem{problem.Warnf("name", titleUnknownGrowth,
+				"Topic %q will keep more records, but the budget does not count them: on %s, only topics with a size "+
+					"limit count.\nTo count the topic, set \"retention.bytes\" to more than its largest partition "+
+					"has to keep.", t.name, l.cluster.Platform.Title)}
+		}
+	}
+	return nil
+}
+
 // warnUnknownGrowth warns about an existing topic without a size limit that grows by an unknown amount.
 func warnUnknownGrowth(l *Ledger, b *booking) []problem.Problem {
 	t := b.topic
@@ -98,7 +121,7 @@ func warnUnknownGrowth(l *Ledger, b *booking) []problem.Problem {
 		} else if p := t.project(after, b.change.DeclaredRate); p.isKnown || p.isGuess() {
 			continue
 		}
-		return []problem.Problem{problem.Warnf("name", "Topic growth is unknown",
+		return []problem.Problem{problem.Warnf("name", titleUnknownGrowth,
 			"Topic %q may fill the disks. %s", t.name, reason)}
 	}
 	return nil

@@ -23,8 +23,8 @@ func TestDemo(t *testing.T) {
 	rest := out.String()
 	for _, want := range []string{
 		"Error: Storage limit", "1,843 GiB", "\n  + \"retention.bytes\" = ",
-		"Plan: 3 to add, 0 to change, 0 to destroy.", "**3 planned topic changes fit,",
-		"at 89.95\u00a0% instead of 85.24\u00a0%",
+		"Plan: 3 to add, 0 to change, 0 to destroy.", "**Fits.** 3 topics change,",
+		"from 86% to 90% (limit 90%)",
 		"| `billing.invoices` | new | +",
 		"Apply complete! Resources: 3 added",
 	} {

@@ -1,0 +1,144 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package provider
+
+import (
+	"context"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/providerconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/report"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+)
+
+// noteResult lets the report show what a valid change leaves on the disks. Either change or tiers is nil.
+func (s *session) noteResult(
+	ctx context.Context, c *clusterInfo, name string, change *plan.Change, tiers *topicconfig.Alteration,
+) {
+	s.limiter.openForReport(ctx, c)
+	s.reported.noteResult(ctx, c, s.client.Usage, name, change, tiers)
+}
+
+// plannedSoFar returns the report of all resources that have been planned. It sends no request.
+func (s *session) plannedSoFar(problems []problem.Problem) report.Plan {
+	if !problem.HasError(problems) {
+		s.noteUnplanned()
+	}
+
+	s.limiter.mu.Lock()
+	defer s.limiter.mu.Unlock()
+
+	shown := s.reported.plan(s.settings, s.limiter.ledger, s.limiter.noDisks)
+	shown.Accounts = s.accounts.Changes()
+	if servers := s.settings.Kafka.Servers; len(servers) > 0 {
+		shown.Server, shown.TopicPrefix = servers[0], s.settings.TopicPrefix
+	}
+	return shown
+}
+
+// noteUnplanned records the topics that were refreshed, but not planned. Terraform plans a tainted resource like a new
+// one, so if its name changes too, nothing else shows that the old topic is deleted.
+func (s *session) noteUnplanned() {
+	for _, name := range slices.Concat(s.topics.unplanned(), s.tiers.unplanned()) {
+		if s.client != nil && s.client.Cluster.Exists(name) {
+			s.reported.update(name, func(t *reportedTopic) { t.IsUnplanned, t.Loss.IsPossible = true, true })
+		}
+	}
+}
+
+// plan returns the topics and the storage of a report. The ledger is nil if no change has needed it.
+func (r *reportedTopics) plan(
+	settings providerconfig.Settings, ledger *storagelimit.Ledger, noDisks storagelimit.Obstacle,
+) (shown report.Plan) {
+	if r == nil {
+		return shown
+	}
+
+	r.mu.Lock()
+	defer r.mu.Unlock()
+
+	if ledger != nil {
+		shown.Storage = ledger.Overview(r.outcomes(), noDisks)
+	}
+	if obstacle, isDisabled := whyNoLimit(settings); isDisabled {
+		shown.Storage.IsChecked, shown.Storage.Obstacle = false, obstacle
+	}
+
+	for _, t := range r.all {
+		row := t.Topic
+		row.Loss, row.Growth = t.loss(), t.growth(shown.Storage, settings)
+		shown.Topics = append(shown.Topics, row)
+	}
+	return shown
+}
+
+// outcomes omits new settings that are not all known. The caller holds mu.
+func (r *reportedTopics) outcomes() map[string]storagelimit.Outcome {
+	outcomes := map[string]storagelimit.Outcome{}
+	for name, t := range r.byName {
+		outcome := t.outcome
+		outcome.IsDeleted = t.IsDeleted
+		if t.IsDeferred || t.IsDeleted && !t.IsNew {
+			outcome.State = nil
+		}
+		outcomes[name] = outcome
+	}
+	return outcomes
+}
+
+func (t *reportedTopic) loss() plan.LossAmount {
+	if t.IsDeleted {
+		return t.deletion
+	}
+
+	loss := t.Loss
+	loss.IsChecked, loss.IsPossible = loss.IsChecked && !t.inheritsUnknown, loss.IsPossible || t.unmeasured > 0
+	return loss
+}
+
+func (t *reportedTopic) growth(o storagelimit.Overview, settings providerconfig.Settings) storagelimit.TopicGrowth {
+	switch {
+	case settings.Unknown || settings.LimitUnknown:
+		return storagelimit.TopicGrowth{Obstacle: storagelimit.UnknownProvider}
+	case t.IsDeferred:
+		return storagelimit.TopicGrowth{Obstacle: storagelimit.UnknownValues}
+	case t.isMissing:
+		return storagelimit.TopicGrowth{Obstacle: storagelimit.MissingTopic}
+	case t.IsNew && t.change == nil:
+		return storagelimit.TopicGrowth{}
+	case !t.IsNew && !t.IsDeleted && len(t.Before) == 0: // no setting changes
+		return storagelimit.NoGrowth()
+	}
+	return o.Topics[t.Name]
+}
+
+// whyNoLimit reports whether the provider's settings keep all storage from being checked.
+func whyNoLimit(settings providerconfig.Settings) (storagelimit.Obstacle, bool) {
+	switch {
+	case settings.Unknown || settings.LimitUnknown:
+		return storagelimit.UnknownProvider, true
+	case !settings.Quota.LimitsStorage():
+		return storagelimit.NoLimit, true
+	}
+	return storagelimit.EnforcementOff, !settings.Quota.Enforced()
+}
+
+// whyNoDisks explains a ledger without measurements. isTried is set if the ledger has asked for the disks.
+func whyNoDisks(ctx context.Context, c *clusterInfo, usage usageSource, isTried bool) storagelimit.Obstacle {
+	switch {
+	case !c.Platform.HasDisks:
+		return storagelimit.NoDisks
+	case !isTried:
+		return storagelimit.NoLimit
+	}
+
+	if _, err := usage.Disks(ctx); kafka.IsAuthorization(err) {
+		return storagelimit.DisksDenied
+	}
+	return storagelimit.DisksUnreadable
+}

@@ -1,0 +1,195 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+)
+
+// obstacles have a brief form for a table, and a clause for the first line.
+var obstacles = map[storagelimit.Obstacle]struct{ brief, clause string }{
+	storagelimit.NotReached:      {"not planned", "planning did not reach the check"},
+	storagelimit.UnknownProvider: {"unknown provider settings", "the provider configuration is not known until apply"},
+	storagelimit.UnknownValues:   {"unknown values", "some values are not known yet"},
+	storagelimit.MissingTopic:    {"no such topic yet", "tiered storage is set for a topic that does not exist yet"},
+	storagelimit.NoLimit:         {"no storage limit", "no storage limit is set"},
+	storagelimit.EnforcementOff:  {"enforcement is off", "enforcement is off"},
+	storagelimit.DisksDenied:     {"no permission to read the disks", "the principal lacks Describe on the cluster"},
+	storagelimit.DisksUnreadable: {"disks cannot be read", "the size of the disks cannot be read"},
+	storagelimit.NoDisks:         {"only size limits count here", "only size limits count on this platform"},
+	storagelimit.NotCovered:      {"outside the budget", "the budget does not cover every topic name"},
+	storagelimit.NoSizeLimit:     {"no size limit", "reserved accounting needs a size limit"},
+	storagelimit.UnknownRate:     {"no rate and no size limit", "neither a write rate nor a size limit is known"},
+	storagelimit.UnknownKeys:     {"compacted", "the size of a compacted topic depends on its keys"},
+}
+
+// describeStorage is the verdict on the storage of a plan that passes. isFirst is set if it begins the report.
+func (p Plan) describeStorage(isFirst bool) string {
+	good := func(alone, afterHarm string) string {
+		if isFirst {
+			return bold(alone)
+		}
+		return afterHarm
+	}
+
+	switch s := p.Storage; {
+	case p.isRejected():
+		return ""
+	case s.IsChecked && s.Fills[0].IsExceeded:
+		return bold("Passes, but exceeds the limit.")
+	case s.ExceedsPartitions:
+		return bold("Passes, but exceeds the partition limit.")
+	case s.IsChecked && s.Fills[0].After > s.Fills[0].Limit:
+		return bold("Passes, but storage is above the limit.")
+	case len(p.Topics) == 0 || slices.ContainsFunc(p.Topics, Topic.isStorageUnchecked):
+		return ""
+	case s.IsChecked && p.blindSpot() == "":
+		return good("Fits.", "Storage fits.")
+	case !slices.ContainsFunc(p.Topics, Topic.mayGrow):
+		return good("Needs no more storage.", "No more storage is needed.")
+	}
+	return ""
+}
+
+// blindSpot says what the totals lack, or is empty.
+func (p Plan) blindSpot() string {
+	hasGap := func(kinds ...storagelimit.GapKind) bool {
+		return slices.ContainsFunc(p.Storage.Gaps, func(g storagelimit.Gap) bool {
+			return slices.Contains(kinds, g.Kind)
+		})
+	}
+	lacksDisks := hasGap(storagelimit.OfflineDirs, storagelimit.UnresponsiveBrokers, storagelimit.UnknownDiskSizes)
+
+	switch {
+	case lacksDisks && p.Storage.Obstacle == storagelimit.DisksDenied:
+		return obstacles[storagelimit.DisksDenied].clause
+	case lacksDisks:
+		return "some disks cannot be read"
+	case p.Storage.Uncounted > 0:
+		return "the budget does not count " + counted(p.Storage.Uncounted, "topic") + " without a size limit"
+	case hasGap(storagelimit.UnmeasuredTopics):
+		return "some write rates cannot be measured"
+	case hasGap(storagelimit.HiddenTopics), p.hasProblem(problem.Warning, problem.IncompleteCheck):
+		return "the provider cannot read all topics or the cluster's defaults"
+	}
+	return ""
+}
+
+// describeUnchecked names what a plan passes without, and why.
+func (p Plan) describeUnchecked() string {
+	if p.isRejected() {
+		return ""
+	}
+
+	var losses string
+	if topics := count(p.Topics, Topic.isLossUnchecked); topics > 0 {
+		losses = bold("Data loss was not checked") + " for " + counted(topics, "topic") + "."
+	}
+	return join(" ", p.describeUncheckedStorage(), losses)
+}
+
+func (p Plan) describeUncheckedStorage() string {
+	var reasons []string
+	for _, t := range p.Topics {
+		switch {
+		case t.mayGrow() && !p.Storage.IsChecked && p.Storage.Obstacle != storagelimit.NotReached:
+			reasons = append(reasons, obstacles[p.Storage.Obstacle].clause)
+		case t.isStorageUnchecked(), t.mayGrow() && !p.Storage.IsChecked:
+			reasons = append(reasons, obstacles[t.Growth.Obstacle].clause)
+		}
+	}
+
+	if topics := len(reasons); topics > 0 {
+		slices.Sort(reasons)
+		return fmt.Sprintf("%s for %s, because %s.",
+			bold("Storage was not checked"), counted(topics, "topic"), enumerate(slices.Compact(reasons), ", or "))
+	}
+	if blindSpot := p.blindSpot(); blindSpot != "" && slices.ContainsFunc(p.Topics, Topic.mayGrow) {
+		return bold("Storage was only partly checked") + ", because " + blindSpot + "."
+	}
+	return ""
+}
+
+// describeFill has the figures of the budget or disk that decides. If no change was checked, they would mislead.
+func (p Plan) describeFill() string {
+	if len(p.Storage.Fills) == 0 {
+		return ""
+	}
+
+	name, fill := p.decidingFill()
+	unchecked, isAbove := count(p.Topics, Topic.isStorageUnchecked), p.Storage.IsChecked && fill.Peak > fill.Limit
+	if unchecked > 0 && unchecked == len(p.Topics) && !isAbove {
+		return ""
+	}
+
+	goes, stays := " goes", " stays"
+	if p.isRejected() {
+		goes, stays = " would go", " would stay"
+	} else if len(p.Topics) == 0 {
+		stays = " is expected"
+	}
+
+	before, after, peak := percent(fill, fill.Before), percent(fill, fill.After), percent(fill, fill.Peak)
+	text := name + goes + " from " + before + " to " + after
+	if before == after {
+		text = name + stays + " at " + after
+	}
+	if slices.ContainsFunc(p.Topics, Topic.fillsAgain) {
+		text += " until replaced topics fill again"
+	}
+	if fill.Peak > fill.Before && peak != before && peak != after {
+		text += ", and may reach " + peak + p.whenPeaks()
+	}
+	if p.Storage.IsChecked {
+		text += " (limit " + limitPercent(fill) + ")"
+	}
+
+	if unchecked > 0 || fill.IsBudget && p.Storage.Uncounted > 0 {
+		text = "counting only what is known, " + text
+	}
+	return sentence(text)
+}
+
+// whenPeaks tells growth that comes before a saving from a size that varies as segments fill and are deleted.
+func (p Plan) whenPeaks() string {
+	if slices.ContainsFunc(p.Topics, func(t Topic) bool { return t.Growth.Bytes < 0 }) {
+		return " during the apply"
+	}
+	return " at times"
+}
+
+// decidingFill returns the first fill and its name. The fullest disk can be another one before and after the plan.
+func (p Plan) decidingFill() (string, storagelimit.Fill) {
+	first := p.Storage.Fills[0]
+	if first.IsBudget {
+		return "the budget", first
+	}
+
+	fullest := first
+	for _, disk := range p.Storage.Fills {
+		if disk.IsBudget {
+			continue
+		}
+
+		scaled := func(bytes int64) int64 { return saturating.MulDiv(bytes, first.Size, max(disk.Size, 1)) }
+		if percent(disk, disk.Peak) != percent(first, first.Peak) && scaled(disk.Peak) > first.Peak {
+			return fmt.Sprint("a disk of broker ", first.Broker), first
+		}
+		fullest.Before, fullest.After = max(fullest.Before, scaled(disk.Before)), max(fullest.After, scaled(disk.After))
+	}
+	return "the fullest disk", fullest
+}
+
+func (p Plan) describeGuesses() string {
+	guessed := count(p.Topics, func(t Topic) bool { return t.Growth.Certainty == storagelimit.Guessed })
+	if guessed == 0 {
+		return ""
+	}
+	return fmt.Sprintf("The growth of %s is a guess.", counted(guessed, "topic"))
+}

@@ -1,0 +1,173 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
+)
+
+// The verdict counts each topic with the larger of its current and planned size. A report also shows the settled size:
+// what the next plan will count, once Kafka has deleted what this plan frees. No verdict depends on it.
+
+// Outcome is what becomes of a topic when both of its resources have been applied.
+type Outcome struct {
+	// IsDeleted is set if the existing topic is deleted, even if it is then created again.
+	IsDeleted bool
+	// State is nil if the topic is gone, or if its new settings are not known.
+	State *plan.State
+	// PriorRate is the declared rate before the plan. If it is nil, the declared rate does not change.
+	PriorRate *int64
+	// Offsets show which records are younger than [ShorterRetentionMs]. Without them, no record counts as expired.
+	Offsets []measurement.Offsets
+}
+
+// ShorterRetentionMs returns how long the brokers will keep the records of a topic, if that is less than today. It
+// ignores a compacted topic, whose offsets do not count its records.
+func ShorterRetentionMs(c *plan.Cluster, name string, planned plan.State) (int64, bool) {
+	live, exists := c.Topics[name]
+	before, after := c.BoundsOf(live), c.BoundsOf(planned)
+	ms, _ := after.RetentionMs.Bounded()
+	return ms, exists && !before.Compacts && before.RetentionMs.Exceeds(after.RetentionMs)
+}
+
+// settled is what a topic counts in a plan that does not change it.
+type settled struct {
+	// bytes are those of the whole topic, as the accounting counts them.
+	bytes int64
+	// demand includes what the topic stores.
+	demand demand
+}
+
+// settle returns what a topic counts in the state of an outcome, at a declared rate.
+func (l *Ledger) settle(t *topic, o Outcome, rate int64) settled {
+	bounds, next := l.cluster.BoundsOf(*o.State), &topic{name: t.name, reserved: reserve(l.cluster, *o.State)}
+	sizes := l.withReservation(next, bounds, t.settledFootprint(bounds, o, rate))
+
+	result := settled{bytes: sizes.total().expected}
+	if l.covers(t.name) {
+		result.bytes = l.counted(bounds, next.reserved, sizes).settled()
+		if l.budget != nil {
+			result.demand = demand{{on: l.budget, expected: result.bytes}}
+		}
+	}
+	if len(l.disks.all) == 0 {
+		return result
+	}
+
+	today := footprint{
+		partitions: t.state.Partitions, replicas: t.Bounds.Replicas, existing: make([]size, t.state.Partitions),
+	}
+	placed := l.disks.place(&booking{topic: t}, footprints{today, today, sizes})
+	result.demand = append(result.demand, placed.build(func(sum comparison, on *constraint) load {
+		return load{on: on, expected: sum.after.settled()}
+	})...)
+	return result
+}
+
+func (s size) settled() int64 { return max(s.expected, s.reserved) }
+
+// settledFootprint has the average size of each partition. A new partition is empty unless a rate is declared.
+func (t *topic) settledFootprint(with plan.Bounds, o Outcome, rate int64) footprint {
+	source := t
+	if o.IsDeleted {
+		source = &topic{name: t.name}
+	}
+
+	p := source.project(with, rate)
+	declared := p.shortfall.Over(with.Partitions)
+	p.shortfall = traffic.Rate{}
+
+	f := footprint{
+		partitions: with.Partitions, replicas: with.Replicas, existing: make([]size, t.state.Partitions),
+		added: exactly(sizeAt(with, retention.Log{}, declared).expected),
+	}
+	for id := range min(with.Partitions, t.state.Partitions) {
+		f.existing[id] = f.added
+		if source.exists {
+			log, measured := p.partition(id)
+			f.existing[id] = exactly(p.sizeOf(id, p.retained(log, id, o.Offsets), measured.Plus(declared)).expected)
+		}
+	}
+	return f
+}
+
+// retained is what is left of a partition after Kafka has applied a lower retention.
+func (p projection) retained(log retention.Log, id int64, offsets []measurement.Offsets) retention.Log {
+	if id < int64(len(offsets)) && offsets[id].Recent > offsets[id].LocalStart {
+		at := offsets[id]
+		log.StoredBytes = saturating.MulDiv(log.StoredBytes, max(0, at.End-at.Recent), max(1, at.End-at.LocalStart))
+		ms, _ := p.with.RetentionMs.Bounded()
+		log.OldestAgeMs = min(log.OldestAgeMs, ms)
+	}
+
+	average := p.with.MaxBytes() - p.with.Rules.SegmentBytes/2
+	if p.Bounds.MaxSize().Exceeds(p.with.MaxSize()) && log.StoredBytes > average {
+		log.OldestAgeMs = saturating.MulDiv(log.OldestAgeMs, average, log.StoredBytes)
+		log.StoredBytes = average
+	}
+	return log
+}
+
+// shift is how far the sizes before and after a plan are from what the verdict counts on one constraint.
+type shift struct{ before, after total }
+
+// shifts has an entry for the budget and for each disk.
+type shifts map[*constraint]*shift
+
+// add adds a demand, times -1, 0 or 1, to the sizes before and after the plan.
+func (s shifts) add(d demand, before, after int64) {
+	for _, own := range d {
+		if on := s[own.on]; on != nil {
+			on.before.add(before * own.expected)
+			on.after.add(after * own.expected)
+		}
+	}
+}
+
+// bookOutcome replaces a topic's booking with its sizes before and after the plan, and returns their difference.
+func (l *Ledger) bookOutcome(s shifts, b *booking, o Outcome) int64 {
+	t, priorRate := b.topic, o.priorRate(b)
+	prior := l.evaluate(t, Proposal{DeclaredRate: priorRate, KeepsSettings: true}).demand
+	s.add(b.demand, -1, -1)
+	s.add(prior, 1, 1)
+	if o.State == nil && !o.IsDeleted {
+		return 0
+	}
+
+	var before, after settled
+	if t.exists {
+		before = l.settle(t, Outcome{State: &t.state}, priorRate)
+	}
+	if o.State != nil {
+		after = l.settle(t, o, b.change.DeclaredRate)
+	}
+
+	if o.IsDeleted { // this also frees what followers store beyond their leaders
+		before.demand = slices.Concat(prior, l.disks.storedBy(t))
+	}
+	s.add(before.demand, 0, -1)
+	s.add(after.demand, 0, 1)
+	return after.bytes - before.bytes
+}
+
+func (o Outcome) priorRate(b *booking) int64 { return *cmp.Or(o.PriorRate, &b.change.DeclaredRate) }
+
+// storedBy returns what a topic stores on each disk.
+func (l *layout) storedBy(t *topic) (stored demand) {
+	for _, on := range l.all {
+		own := load{on: on}
+		for id := range t.Stored.Partitions {
+			own.expected += on.replicas[measurement.Partition{Topic: t.name, ID: id}]
+		}
+		stored = append(stored, own)
+	}
+	return stored
+}
