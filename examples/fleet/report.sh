@@ -8,19 +8,25 @@ code=$? # 0: no changes, 1: error, 2: changes
 cat "$errors" >&2
 [ "$code" = 0 ] && exit
 
+reported=$(grep -c '^    Error: ' "$section")
 {
   printf '\n## `%s`\n' "${TF_WORKSPACE//\`/}"
+  if [ "$code" = 2 ] || [ "${reported:-0}" != 0 ]; then
+    sed '/^### /,/^$/d' "$section" # the team's name replaces the provider's heading
+  else
+    printf '\n**terraform plan fails.**\n' # the provider has only seen a part of the plan, so its verdict is omitted
+  fi
+
   if [ "$code" != 2 ]; then
     # Terraform has errors of its own, as for an invalid entry. Those that name a resource are in the provider's section.
     # Indented lines are plain text in Markdown.
-    printf '\n**terraform plan fails.**\n\n'
-    tr '\r' '\n' <"$errors" | awk -v reported="$(grep -c '^    Error: ' "$section")" '
+    echo
+    tr '\r' '\n' <"$errors" | awk -v reported="$reported" '
       function finish() { if (!skip) printf "%s", text; text = ""; skip = 0 }
       /^Error: / { finish() }
       /^  with .*kafkastorage/ { skip = reported + 0 }
       { text = text "    " $0 "\n" }
       END { finish() }'
   fi
-  cat "$section"
 } | sed '/^ *allow_data_loss = /s/ = /: /g' >>report.md # as the teams' files write it
 [ "$code" = 2 ]

@@ -155,6 +155,11 @@ func TestDocs_FleetErrors(t *testing.T) {
 	}
 
 	f.report().Contains(t, "terraform plan fails", "not fit", "unknown key kept", "| budget (600.0 GiB) |")
+	f.report().Omits(t, "###")
+	verdicts := regexp.MustCompile(`(?m)^\*\*`).FindAllString(f.report().Text, -1)
+	if plans := f.report().Count("## `orders`"); len(verdicts) != plans {
+		t.Errorf("%d plans have the verdicts %q", plans, verdicts)
+	}
 	for _, title := range []string{titleLimit, titleProtected} {
 		if n := f.report().Count("Error: " + title); n != 1 {
 			t.Errorf("%q is in the comment %d times", title, n)
