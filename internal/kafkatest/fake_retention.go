@@ -1,0 +1,84 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package kafkatest
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
+)
+
+// ApplyRetention deletes the simulated records that the topics' overrides no longer keep on the brokers. It returns the
+// topics that have lost records for good, and not to the remote tier. Each topic must keep at least its last day.
+func (f *Fake) ApplyRetention() (lost []string) {
+	next := *f.simulation.Load()
+	next.topics = maps.Clone(next.topics)
+
+	for id, t := range next.topics {
+		if info := f.Cluster.TopicInfo(t.Topic); info == nil || info.TopicID != id {
+			delete(next.topics, id)
+			lost = append(lost, t.Topic)
+			continue
+		}
+
+		overrides := f.Overrides(t.Topic)
+		if kept := t.kept(overrides["retention.ms"], overrides["retention.bytes"]); kept < t.StoredBytes {
+			t.StoredBytes, lost = kept, append(lost, t.Topic)
+		}
+		if overrides["remote.storage.enable"] == "true" {
+			t.StoredBytes = t.kept(overrides["local.retention.ms"], overrides["local.retention.bytes"])
+		}
+		next.topics[id] = t
+	}
+
+	f.simulation.Store(&next)
+	return lost
+}
+
+// kept returns the bytes within a retention. A limit that is missing or negative keeps everything.
+func (t FakeTraffic) kept(ms, bytes string) int64 {
+	kept := t.StoredBytes
+	if limit, err := strconv.ParseInt(ms, 10, 64); err == nil && limit >= 0 {
+		kept = min(kept, t.LastDayBytes+saturating.MulDiv(t.BytesPerDay, limit-day.Milliseconds(), day.Milliseconds()))
+	}
+	if limit, err := strconv.ParseInt(bytes, 10, 64); err == nil && limit >= 0 {
+		kept = min(kept, limit*int64(t.Partitions))
+	}
+	return kept
+}
+
+// SimulatedBytesPerDay returns the usual write rate of a topic. It is 0 if the topic was not simulated.
+func (f *Fake) SimulatedBytesPerDay(topic string) int64 {
+	traffic, _ := f.trafficOf(topic, 0)
+	return traffic.BytesPerDay
+}
+
+// FreeRemovedReplicas keeps the brokers from reporting the replicas that a reassignment has taken from them. Call it
+// before any client connects.
+func (m *FakeReassignments) FreeRemovedReplicas() {
+	complete, addresses := m.fake.wire.complete, m.fake.Cluster.ListenAddrs()
+	m.fake.wire.complete = func(address string, request kmsg.Request, response kmsg.Response) bool {
+		described, isDescribed := response.(*kmsg.DescribeLogDirsResponse)
+		if isDescribed {
+			m.omitRemoved(described, int32(slices.Index(addresses, address)))
+		}
+		return complete(address, request, response) || isDescribed
+	}
+}
+
+func (m *FakeReassignments) omitRemoved(described *kmsg.DescribeLogDirsResponse, broker int32) {
+	for _, dir := range described.Dirs {
+		for i, topic := range dir.Topics {
+			isRemoved := func(p kmsg.DescribeLogDirsResponseDirTopicPartition) bool {
+				replicas := m.Replicas(topic.Topic, p.Partition)
+				return replicas != nil && !slices.Contains(replicas, broker)
+			}
+			dir.Topics[i].Partitions = slices.DeleteFunc(topic.Partitions, isRemoved)
+		}
+	}
+}
