@@ -82,8 +82,8 @@ func CheckCapacity(c *plan.Cluster, limit Limit, disks measurement.Disks) []prob
 	actual, err := c.NewTopic.Settings.Integer(topicconfig.RetentionBytes)
 	if !p.Reservation.CountsReplicas && limitsSizeByDefault(p) && err == nil && actual < 0 {
 		return []problem.Problem{problem.Warnf("", "Cluster does not look like "+p.Title,
-			"If it is not, remove platform = %q. That platform does not count replicas, so the disks can fill up "+
-				"below the limit.", p.Name).Shared()}
+			"If this cluster is not %s, remove platform = %q. That platform does not count replicas, so the disks "+
+				"can fill up below the limit.", p.Title, p.Name).Shared()}
 	}
 	return nil
 }
@@ -108,8 +108,9 @@ func CheckCordons(c *plan.Cluster, disks measurement.Disks, topic string, factor
 	for _, broker := range cordoned {
 		if targets == nil || slices.Contains(slices.Concat(targets...), broker) {
 			return []problem.Problem{problem.Errorf("replication_factor", "Replication factor needs a cordoned broker",
-				"With %d replicas, topic %q needs broker %d, whose log directories are cordoned. Remove them from its "+
-					"cordoned.log.dirs, or first reassign its partitions to other brokers.", factor, topic, broker)}
+				"With %d replicas, topic %q needs broker %d, whose log directories are cordoned. Remove them from the "+
+					"broker's cordoned.log.dirs, or first reassign the topic's partitions to other brokers.",
+				factor, topic, broker)}
 		}
 	}
 	return nil

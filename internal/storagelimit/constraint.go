@@ -155,6 +155,14 @@ func (c *constraint) String() string {
 	return fmt.Sprintf("log directory %q of broker %d", c.path, c.broker)
 }
 
+// name is how a sentence refers to the constraint.
+func (c *constraint) name() string {
+	if c.kind == budgetBytes {
+		return "the budget"
+	}
+	return c.String()
+}
+
 // mostCritical returns the constraint with the worst status, or nil and [withinLimit] if all are within their limits.
 // Among equals, it prefers the budget, and then the fullest.
 func mostCritical(constraints []*constraint) (*constraint, status) {

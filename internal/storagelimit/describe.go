@@ -146,13 +146,13 @@ func describeUnbounded(l *Ledger, b *booking) string {
 	if ok {
 		fix = fmt.Sprintf("To fit, set %s.", s.bytesSetting(b.state, key, bytes))
 		if b.topic.exists && key == topicconfig.RetentionBytes {
-			fix += " Kafka then deletes what a partition has beyond that size."
+			fix += " Kafka then deletes the oldest records of any partition that is larger."
 		}
 	}
 
 	if _, expires := l.cluster.BoundsOf(b.state).RetentionMs.Bounded(); expires && l.projects() {
 		fix += "\nFor time-based retention, set the topic's " + topicconfig.Throughput +
-			` instead, or accounting = "measured" in storage_quota.`
+			` instead, or set accounting = "measured" in storage_quota.`
 	}
 	return fmt.Sprintf("Topic %q could grow beyond any storage limit. %s", b.topic.name, fix)
 }
@@ -174,8 +174,8 @@ func describeCount(l *Ledger, on *constraint, b *booking) string {
 		if most := b.partitions + on.expected.leftOf(on.limit); most >= max(b.topic.state.Partitions, 1) {
 			fix = fmt.Sprintf("To fit, set partitions = %d.", most)
 		}
-		return fmt.Sprintf("Topic %q adds %s, which makes %s in total (without replicas), but max_partitions is "+
-			"%s.\n%s",
+		return fmt.Sprintf("Topic %q adds %s, so the topics would have %s in total (without replicas), "+
+			"but max_partitions is %s.\n%s",
 			b.topic.name, units.Count(b.addedPartitions(), "partition"), count, limit, fix)
 	}
 

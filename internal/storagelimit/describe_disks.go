@@ -38,7 +38,7 @@ func describeExcess(l *Ledger, on *constraint, b *booking) string {
 	}
 
 	return fmt.Sprintf("Topic %q%s would fill %s to %s. The limit is %s.%s%s\n%s\n%s\n%s",
-		b.topic.name, describeRate(l, b), on, on.describeFill(&on.expected), on.describeLimit(),
+		b.topic.name, describeRate(l, b), on.name(), on.describeFill(&on.expected), on.describeLimit(),
 		describePurge(l, on, &on.expected), describeOtherFiles(on), howToFit(l, on, b), describeEstimates(l),
 		figures(on))
 }
@@ -50,7 +50,7 @@ func describeFurtherExcess(l *Ledger, on *constraint, b *booking) string {
 			b.topic.name, readable(-on.expected.leftOf(on.limit)))
 	}
 	return fmt.Sprintf("With topic %q, the plan fills %s to %s so far. "+problem.SeeOtherError,
-		b.topic.name, on, on.describeFill(&on.expected))
+		b.topic.name, on.name(), on.describeFill(&on.expected))
 }
 
 func (c *constraint) describeFill(bytes *total) string {
@@ -79,7 +79,7 @@ func describePurge(l *Ledger, on *constraint, bytes *total) string {
 	for _, storage := range l.cluster.Platform.Purging() {
 		thresholds = append(thresholds, fmt.Sprintf("%d%% (%s storage)", storage.Cleanup.PurgePercent, storage.Name))
 	}
-	return fmt.Sprintf(" %s deletes unexpired records from %s.", l.cluster.Platform.Title,
+	return fmt.Sprintf(" %s deletes unexpired records once a disk reaches %s.", l.cluster.Platform.Title,
 		strings.Join(thresholds, " or "))
 }
 
@@ -117,8 +117,9 @@ func describeEstimates(l *Ledger) string {
 	if len(estimated) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("Estimated like an average topic, at up to %s each: %s so far. Set %s to replace an estimate.\n",
-		readable(estimated[0].total.added), units.Count(int64(len(estimated)), "topic"), topicconfig.Throughput)
+	return fmt.Sprintf("So far, the plan has %s without a known rate. Each counts like an average topic, with up to "+
+		"%s. To replace that estimate, set %s.\n",
+		units.Count(int64(len(estimated)), "topic"), readable(estimated[0].total.added), topicconfig.Throughput)
 }
 
 // figures shows what an expected size consists of.
@@ -147,10 +148,10 @@ func (c *constraint) withoutPlan() int64 {
 
 func describeSmallPlan(l *Ledger, on *constraint, b *booking) string {
 	fix := cmp.Or(strings.TrimSpace(describeOtherFiles(on)),
-		"Before you add more, lower the retention of topics that you manage, or ask for more storage.")
-	return fmt.Sprintf("Topic %q adds to %s, whose expected size is %s. The limit is %s, and this plan only passes "+
-		"because it adds at most %d%%.%s\n%s\n\n%s",
-		b.topic.name, on, on.describeFill(&on.expected), on.describeLimit(), smallPlanPercent,
+		"Before you add more data, lower the retention of topics that you manage, or ask for more storage.")
+	return fmt.Sprintf("With topic %q, %s is expected to be %s full. The limit is %s. This plan only passes "+
+		"because it adds at most %d%% of the capacity.%s\n%s\n\n%s",
+		b.topic.name, on.name(), on.describeFill(&on.expected), on.describeLimit(), smallPlanPercent,
 		describePurge(l, on, &on.expected), fix, figures(on))
 }
 
@@ -161,8 +162,8 @@ func describeWorstCase(l *Ledger, on *constraint, caller *booking) string {
 		b = uncertain[0]
 	}
 
-	text := fmt.Sprintf("In the worst case, the plan so far fills %s to %s.%s%s\nThat depends most on topic %q. %s\n",
-		on, on.describeFill(&on.worst), describePurge(l, on, &on.worst), describeOtherFiles(on),
+	text := fmt.Sprintf("In the worst case, the plan so far fills %s to %s.%s%s\nTopic %q contributes the most. %s\n",
+		on.name(), on.describeFill(&on.worst), describePurge(l, on, &on.worst), describeOtherFiles(on),
 		b.topic.name, whyUncertain(l, on, b))
 	if options := (search{ledger: l, booking: b}).options(); options != "" {
 		text += options + "\n"
@@ -181,23 +182,24 @@ func whyUncertain(l *Ledger, on *constraint, b *booking) string {
 
 	switch {
 	case on.isScaled() && (on.expected.exceeds(on.full) || !on.worst.exceeds(on.limit)):
-		return "It only fits if the disks grow to capacity_bytes. Unless they scale automatically, lower its " +
-			"retention, and set capacity_bytes to their size."
+		return "The topic only fits if the disks grow to capacity_bytes. Unless the disks scale automatically, " +
+			"lower the topic's retention, and set capacity_bytes to the size of the disks."
 	case !p.isKnown && b.reserved == 0 && planned.HasSizeLimit():
-		return "It may fill its size limit. " + whyUnmeasured(b.topic)
+		return "The topic may fill its size limit. " + whyUnmeasured(b.topic)
 	case r.Expected == 0 && planned.UndeletableBytes() > 0:
 		return fmt.Sprintf("Each of its %d partitions may grow to %s, because %s only deletes full segments. "+
 			"Use fewer partitions.", planned.Partitions, readable(planned.UndeletableBytes()), planned.Cleanup.Service)
 	case r.High > r.Expected+r.Expected/10 && b.reserved == 0:
-		return fmt.Sprintf("It is expected at %s, but its records also show %s. To allow for that, choose a "+
-			"shorter retention or set a size limit.", perSecond(r.Expected), perSecond(r.High))
+		return fmt.Sprintf("Writes to the topic are expected at %s, but its records also show a rate of %s. "+
+			"To allow for the higher rate, choose a shorter retention or set a size limit.",
+			perSecond(r.Expected), perSecond(r.High))
 	case isUneven:
-		return "Kafka may place more of its replicas there than elsewhere, regardless of free space. Make them " +
-			"smaller, or reassign them after the apply."
+		return "Kafka may place more of the topic's replicas on this disk than on others, because it ignores free " +
+			"space. Make the replicas smaller, or reassign them after the apply."
 	case b.topic.exists && b.addedToTopic() > 0:
-		return "Its existing partitions may keep their traffic. Check that producers use the new ones."
+		return "The existing partitions may keep all the traffic. Check that producers use the new partitions."
 	}
-	return "Little room is left there. Choose a shorter retention or a lower size limit for it."
+	return "Choose a shorter retention or a lower size limit for that topic."
 }
 
 func perSecond(bytesPerDay int64) string {

@@ -66,7 +66,7 @@ func diskScenarios() []scenario {
 			CapacityBytes: 300 * mib, LimitPercent: 85, Accounting: storagelimit.Measured,
 			Enforcement: storagelimit.Error,
 		},
-		rejected, "fill capacity_bytes to", change("new", week(3, 3), 190))
+		rejected, "fill the budget to", change("new", week(3, 3), 190))
 	add("a whole segment outlives the retention", disks(), measured, rejected, "to 110%",
 		change("new", topic(3, 3, 7*day, unlimited, "segment.bytes=1073741824"), 190))
 	add("a cordoned directory takes nothing", disks().edit(func(f *fixture) { f.Disks.Dirs[2].Cordoned = true }),
@@ -106,7 +106,7 @@ func diskScenarios() []scenario {
 	shared := disks().idle("a", week(1, 3), 8*mib).resize(0, 200*mib, 168*mib)
 	add("most of a disk is not topics", shared, measured, rejected, "Of the 176.0 MiB in use, 168.0 MiB are not topics",
 		change("new", week(3, 3), 35))
-	add("a small plan on such a disk", shared, measured, aboveLimit, "1%.\nOf the 176.0 MiB in use",
+	add("a small plan on such a disk", shared, measured, aboveLimit, "capacity.\nOf the 176.0 MiB in use",
 		change("new", kept(1, 3, day, unlimited), 1))
 
 	skewed := disks().with("a", kept(12, 3, 7*day, 15*mib), mib/2, 7*day).edit(func(f *fixture) {

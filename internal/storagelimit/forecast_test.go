@@ -62,7 +62,7 @@ func forecastScenarios() []scenario {
 
 	young := disks(200).with("a", kept(7), 3*mib/2, hour/2)
 	add("another topic's first day", young, measured, passes, "", tiny)
-	add("its own first day", young, measured, mayFill, `topic "a". It is expected at 0 B/s`, change("a", kept(8), 0))
+	add("its own first day", young, measured, mayFill, "expected at 0 B/s", change("a", kept(8), 0))
 
 	raised := disks(200).with("a", kept(1), 10*mib, 0).
 		offsets("a", measurement.Offsets{Start: 900, LocalStart: 900, Recent: 900, End: 1000, RecentAgeMs: 6 * hour})

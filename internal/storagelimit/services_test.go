@@ -49,7 +49,7 @@ func serviceScenarios() []scenario {
 	cautious.LimitPercent = 70
 
 	serverless := instance(92).on(platform.ApsaraMQServerless)
-	const deletes = "deletes unexpired records from 85% (cloud storage) or 83% (local storage)"
+	const deletes = "deletes unexpired records once a disk reaches 85% (cloud storage) or 83% (local storage)"
 	return []scenario{
 		// 300 active segments reach 1 GiB each, although three days of traffic are only 7.8 GB.
 		{"ApsaraMQ keeps active segments", instance(0), bought, cloud(300, 30_000), rejected, "set partitions = "},

@@ -45,7 +45,7 @@ func (c Checker) warnOnce(title string, b *booking, on *constraint, describe fun
 		return nil
 	}
 
-	found.Brief = fmt.Sprintf("Topic %q also adds to %s. "+problem.SeeOtherError, b.topic.name, on)
+	found.Brief = fmt.Sprintf("Topic %q also adds to %s. "+problem.SeeOtherError, b.topic.name, on.name())
 	return []problem.Problem{found}
 }
 
@@ -75,8 +75,9 @@ func (c Checker) warnReplicaPlacement(b *booking) []problem.Problem {
 	}
 
 	return c.warnOnce("Broker may exceed the partition limit", b, on, func() string {
-		return fmt.Sprintf("Kafka places the replicas of topic %q regardless of their number, so %s may have %s, "+
-			"although max_replicas_per_broker is %s.\nUse fewer partitions, or reassign them after the apply.",
+		return fmt.Sprintf("Kafka places topic %q without regard to the replicas that a broker already has, so %s "+
+			"may end up with %s replicas, although max_replicas_per_broker is %s.\n"+
+			"Use fewer partitions, or reassign replicas after the apply.",
 			b.topic.name, on, on.format(on.worst.value()), on.format(on.limit))
 	})
 }
@@ -117,7 +118,7 @@ func warnUnknownGrowth(l *Ledger, b *booking) []problem.Problem {
 
 		reason := whyUnmeasured(t)
 		if after.CompactsOnly && !t.Bounds.CompactsOnly {
-			reason = "A compacted topic grows with its number of keys. Monitor it with kafkastorage_disk_usage."
+			reason = "A compacted topic grows with its number of keys. Monitor its size with kafkastorage_disk_usage."
 		} else if p := t.project(after, b.change.DeclaredRate); p.isKnown || p.isGuess() {
 			continue
 		}
@@ -172,5 +173,5 @@ func warnFirstReservation(l *Ledger, b *booking) []problem.Problem {
 
 	return []problem.Problem{problem.Warnf(settingOf(b), "New size limit exceeds the available storage",
 		"Topic %q had no size limit and now reserves %s. This plan passes, but %s. "+
-			"Choose a smaller size, or add storage.", b.topic.name, readable(b.firstReservation), effect)}
+			"Choose a lower size limit, or add storage.", b.topic.name, readable(b.firstReservation), effect)}
 }
