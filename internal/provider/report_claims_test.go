@@ -95,7 +95,7 @@ func expectReports(t *testing.T, applied, tainted string, cases []reportCase) {
 func TestReport_SaysWhatWasNotChecked(t *testing.T) {
 	t.Parallel()
 	logs, longer := keptFor("logs", 7, "", ""), keptFor("logs", 90, "", "")
-	claims := []string{"Fits", "fits", "no growth", "at 0%"}
+	claims := []string{"Fits", "fits", "no growth", "at 0%", " 0.0%"}
 
 	expectReports(t, logs, "", []reportCase{
 		{
@@ -104,6 +104,11 @@ func TestReport_SaysWhatWasNotChecked(t *testing.T) {
 				"**Storage was not checked** for 1 topic, because the principal lacks Describe on the cluster.",
 				"| not checked: no permission", "Warning: " + titleNoDisks,
 			},
+		},
+		{
+			name: "a reservation without permission", provider: inBudget, lacksDescribe: true,
+			planned: logs + keptFor("new", 1, `"retention.bytes" = 1073741824`, ""), omits: append(claims, "| broker"),
+			want: []string{"**Storage was only partly checked**, because the principal lacks Describe"},
 		},
 		{
 			name: "no disks", provider: onExpress, planned: longer, omits: claims,

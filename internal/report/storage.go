@@ -74,7 +74,13 @@ func (p Plan) fillRow(fill storagelimit.Fill) string {
 		name += "<br>" + cellCode(clip(fill.Path, pathBytes))
 	}
 
-	cell := func(bytes int64) string { return units.FormatPercent(bytes, fill.Size, 1) }
+	cell := func(bytes int64) string {
+		if p.isUnknown(bytes) {
+			return "unknown"
+		}
+		return units.FormatPercent(bytes, fill.Size, 1)
+	}
+
 	worst, limit := cell(fill.WorstCase), "none"
 	if slices.ContainsFunc(p.Topics, Topic.isStorageUnchecked) {
 		worst = "unknown"
@@ -84,6 +90,9 @@ func (p Plan) fillRow(fill storagelimit.Fill) string {
 	}
 	return row(name, cell(fill.Now), cell(fill.Before), cell(fill.After), cell(fill.Peak), worst, limit)
 }
+
+// isUnknown reports whether a total is only zero because none of its topics could be counted.
+func (p Plan) isUnknown(bytes int64) bool { return bytes == 0 && p.Storage.Uncounted > 0 }
 
 func percent(fill storagelimit.Fill, bytes int64) string {
 	return units.FormatPercent(bytes, fill.Size, 0)

@@ -64,12 +64,11 @@ func (p Plan) blindSpot() string {
 			return slices.Contains(kinds, g.Kind)
 		})
 	}
-	lacksDisks := hasGap(storagelimit.OfflineDirs, storagelimit.UnresponsiveBrokers, storagelimit.UnknownDiskSizes)
 
 	switch {
-	case lacksDisks && p.Storage.Obstacle == storagelimit.DisksDenied:
-		return obstacles[storagelimit.DisksDenied].clause
-	case lacksDisks:
+	case p.Storage.LacksDisks:
+		return obstacles[p.Storage.Obstacle].clause
+	case hasGap(storagelimit.OfflineDirs, storagelimit.UnresponsiveBrokers, storagelimit.UnknownDiskSizes):
 		return "some disks cannot be read"
 	case p.Storage.Uncounted > 0:
 		return "the budget does not count " + counted(p.Storage.Uncounted, "topic") + " without a size limit"
@@ -124,7 +123,7 @@ func (p Plan) describeFill() string {
 
 	name, fill := p.decidingFill()
 	unchecked, isAbove := count(p.Topics, Topic.isStorageUnchecked), p.Storage.IsChecked && fill.Peak > fill.Limit
-	if unchecked > 0 && unchecked == len(p.Topics) && !isAbove {
+	if unchecked > 0 && unchecked == len(p.Topics) && !isAbove || p.isUnknown(fill.Peak) {
 		return ""
 	}
 
@@ -150,7 +149,7 @@ func (p Plan) describeFill() string {
 		text += " (limit " + limitPercent(fill) + ")"
 	}
 
-	if unchecked > 0 || fill.IsBudget && p.Storage.Uncounted > 0 {
+	if unchecked > 0 || p.blindSpot() != "" {
 		text = "counting only what is known, " + text
 	}
 	return sentence(text)

@@ -28,6 +28,8 @@ type Overview struct {
 	CountsOneReplica bool
 
 	Gaps []Gap
+	// LacksDisks is set if the limit depends on the disks, but none could be read. Obstacle then says why.
+	LacksDisks bool
 	// Uncounted is the number of existing topics that the budget omits, for lack of a size limit and a measurement.
 	Uncounted int
 }
@@ -57,6 +59,7 @@ func (l *Ledger) Overview(outcomes map[string]Outcome, noDisks Obstacle) Overvie
 	_, counts := mostCritical(append([]*constraint{l.partitions}, l.replicas.all...))
 	o := Overview{
 		ExceedsPartitions: l.settings.Enforced() && counts == exceeded, Topics: map[string]TopicGrowth{}, Gaps: l.gaps,
+		LacksDisks:       l.needsDisks && l.measurements == nil,
 		CountsOneReplica: !l.isMeasured() && !l.cluster.Platform.Reservation.CountsReplicas,
 	}
 
@@ -70,8 +73,10 @@ func (l *Ledger) Overview(outcomes map[string]Outcome, noDisks Obstacle) Overvie
 	}
 
 	for _, on := range l.storage {
-		if !on.isHidden {
-			o.Fills = append(o.Fills, l.fillOf(on, moved[on]))
+		// A disk that was not read is only assumed from capacity_bytes, so it is only shown if it decides.
+		fill := l.fillOf(on, moved[on])
+		if !on.isHidden && (fill.IsBudget || fill.IsExceeded || !o.LacksDisks) {
+			o.Fills = append(o.Fills, fill)
 		}
 	}
 	slices.SortStableFunc(o.Fills, func(a, b Fill) int {
