@@ -24,6 +24,22 @@ func (s *session) noteResult(
 	s.reported.noteResult(ctx, c, s.client.Usage, name, change, tiers)
 }
 
+// prepareReport computes the sizes of a planned topic, for which the process has no time when it ends.
+func (s *session) prepareReport(name string) {
+	if s.reported == nil {
+		return
+	}
+
+	s.limiter.mu.Lock()
+	defer s.limiter.mu.Unlock()
+	s.reported.mu.Lock()
+	defer s.reported.mu.Unlock()
+
+	if t := s.reported.byName[name]; t != nil && s.limiter.ledger != nil {
+		s.limiter.ledger.Prepare(name, t.result())
+	}
+}
+
 // plannedSoFar returns the report of all resources that have been planned. It sends no request.
 func (s *session) plannedSoFar(problems []problem.Problem) report.Plan {
 	if !problem.HasError(problems) {
@@ -63,7 +79,11 @@ func (r *reportedTopics) plan(
 	defer r.mu.Unlock()
 
 	if ledger != nil {
-		shown.Storage = ledger.Overview(r.outcomes(), noDisks)
+		outcomes := map[string]storagelimit.Outcome{}
+		for name, t := range r.byName {
+			outcomes[name] = t.result()
+		}
+		shown.Storage = ledger.Overview(outcomes, noDisks)
 	}
 	if obstacle, isDisabled := whyNoLimit(settings); isDisabled {
 		shown.Storage.IsChecked, shown.Storage.Obstacle = false, obstacle
@@ -77,18 +97,14 @@ func (r *reportedTopics) plan(
 	return shown
 }
 
-// outcomes omits new settings that are not all known. The caller holds mu.
-func (r *reportedTopics) outcomes() map[string]storagelimit.Outcome {
-	outcomes := map[string]storagelimit.Outcome{}
-	for name, t := range r.byName {
-		outcome := t.outcome
-		outcome.IsDeleted = t.IsDeleted
-		if t.IsDeferred || t.IsDeleted && !t.IsNew {
-			outcome.State = nil
-		}
-		outcomes[name] = outcome
+// result omits new settings that are not all known.
+func (t *reportedTopic) result() storagelimit.Outcome {
+	outcome := t.outcome
+	outcome.IsDeleted = t.IsDeleted
+	if t.IsDeferred || t.IsDeleted && !t.IsNew {
+		outcome.State = nil
 	}
-	return outcomes
+	return outcome
 }
 
 func (t *reportedTopic) loss() plan.LossAmount {

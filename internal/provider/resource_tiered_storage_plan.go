@@ -46,6 +46,7 @@ func (r *tieredStorageResource) ModifyPlan(
 		return
 	}
 	defer s.drafts.Keep(tieredDraft(before), req, resp, func() { s.tiers.withdraw(before, after) })
+	defer s.prepareReport(p.subject)
 
 	if isKept := s.tiers.wasRead(after) || isReplaced && !s.phase.IsPlanning(); p.state == nil && isKept {
 		p.noteReplacement(after)

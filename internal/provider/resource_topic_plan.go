@@ -43,6 +43,7 @@ func (r *topicResource) Plan(
 
 	before, after := planner.state.name(), planner.config.name()
 	defer r.session.drafts.Keep(topicDraft(before), req, resp, func() { r.session.topics.withdraw(before, after) })
+	defer r.session.prepareReport(planner.subject)
 
 	switch {
 	case planner.isDestroy():

@@ -33,6 +33,9 @@ type booking struct {
 	// firstReservation is that of a topic that gets its first size limit. Setting a limit must never be rejected, so
 	// the reservation only counts from the next plan on.
 	firstReservation int64
+
+	// settlement is nil unless a report has asked for it.
+	settlement *settlement
 }
 
 func (b *booking) addedPartitions() int64 { return max(0, b.partitions-b.topic.state.Partitions) }

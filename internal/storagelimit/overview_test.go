@@ -29,7 +29,8 @@ func TestOverview_AgreesWithTheVerdict(t *testing.T) {
 	for _, s := range scenarios() {
 		o := overviewOf(s.cluster, s.settings, s.changes...)
 		isExceeded := len(o.Fills) > 0 && o.Fills[0].IsExceeded
-		isUnchecked := slices.ContainsFunc(slices.Collect(maps.Values(o.Topics)), func(g storagelimit.TopicGrowth) bool {
+		topics := slices.Collect(maps.Values(o.Topics))
+		isUnchecked := slices.ContainsFunc(topics, func(g storagelimit.TopicGrowth) bool {
 			return g.Certainty == storagelimit.NotChecked
 		})
 
@@ -67,6 +68,9 @@ func BenchmarkOverview_5000ChangedTopics(b *testing.B) {
 	}
 
 	ledger, _ := f.plan(measured)
+	for name, outcome := range outcomes {
+		ledger.Prepare(name, outcome)
+	}
 	for b.Loop() {
 		ledger.Overview(outcomes, storagelimit.NoDisks)
 	}

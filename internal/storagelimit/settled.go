@@ -5,6 +5,7 @@ package storagelimit
 
 import (
 	"cmp"
+	"reflect"
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
@@ -134,28 +135,50 @@ func (s shifts) add(d demand, before, after int64) {
 
 // bookOutcome replaces a topic's booking with its sizes before and after the plan, and returns their difference.
 func (l *Ledger) bookOutcome(s shifts, b *booking, o Outcome) int64 {
-	t, priorRate := b.topic, o.priorRate(b)
-	prior := l.evaluate(t, Proposal{DeclaredRate: priorRate, KeepsSettings: true}).demand
+	sizes := l.settlementOf(b, o)
 	s.add(b.demand, -1, -1)
-	s.add(prior, 1, 1)
-	if o.State == nil && !o.IsDeleted {
-		return 0
+	s.add(sizes.prior, 1, 1)
+	s.add(sizes.before.demand, 0, -1)
+	s.add(sizes.after.demand, 0, 1)
+	return sizes.after.bytes - sizes.before.bytes
+}
+
+// settlement has the sizes of a topic around one outcome.
+type settlement struct {
+	outcome Outcome
+	// prior is what the topic would count without the plan. The plan replaces before with after.
+	prior         demand
+	before, after settled
+}
+
+// Prepare does the work of [Ledger.Overview] for one topic in advance. For thousands of topics, that work can take
+// longer than the two seconds in which a provider must exit.
+func (l *Ledger) Prepare(name string, o Outcome) {
+	if b := l.bookings[name]; b != nil {
+		l.settlementOf(b, o)
+	}
+}
+
+// settlementOf keeps its result with the booking, which any further change of the topic replaces.
+func (l *Ledger) settlementOf(b *booking, o Outcome) *settlement {
+	if b.settlement != nil && reflect.DeepEqual(b.settlement.outcome, o) {
+		return b.settlement
 	}
 
-	var before, after settled
-	if t.exists {
-		before = l.settle(t, Outcome{State: &t.state}, priorRate)
+	t, priorRate := b.topic, o.priorRate(b)
+	s := &settlement{outcome: o, prior: l.evaluate(t, Proposal{DeclaredRate: priorRate, KeepsSettings: true}).demand}
+	if t.exists && (o.State != nil || o.IsDeleted) {
+		s.before = l.settle(t, Outcome{State: &t.state}, priorRate)
+	}
+	if o.IsDeleted { // this also frees what followers store beyond their leaders
+		s.before.demand = slices.Concat(s.prior, l.disks.storedBy(t))
 	}
 	if o.State != nil {
-		after = l.settle(t, o, b.change.DeclaredRate)
+		s.after = l.settle(t, o, b.change.DeclaredRate)
 	}
 
-	if o.IsDeleted { // this also frees what followers store beyond their leaders
-		before.demand = slices.Concat(prior, l.disks.storedBy(t))
-	}
-	s.add(before.demand, 0, -1)
-	s.add(after.demand, 0, 1)
-	return after.bytes - before.bytes
+	b.settlement = s
+	return s
 }
 
 func (o Outcome) priorRate(b *booking) int64 { return *cmp.Or(o.PriorRate, &b.change.DeclaredRate) }
