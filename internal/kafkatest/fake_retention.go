@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"testing"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
@@ -79,6 +80,21 @@ func (m *FakeReassignments) omitRemoved(described *kmsg.DescribeLogDirsResponse,
 				return replicas != nil && !slices.Contains(replicas, broker)
 			}
 			dir.Topics[i].Partitions = slices.DeleteFunc(topic.Partitions, isRemoved)
+		}
+	}
+}
+
+// ElectLeaders makes the first replica of each reassigned partition serve its offsets, as the metadata says it does.
+func (m *FakeReassignments) ElectLeaders(tb testing.TB) {
+	tb.Helper()
+	m.mu.Lock()
+	partitions := slices.Collect(maps.Keys(m.placed))
+	m.mu.Unlock()
+
+	for _, at := range partitions {
+		leader := m.Replicas(at.topic, at.partition)[0]
+		if err := m.fake.Cluster.MoveTopicPartition(at.topic, at.partition, leader); err != nil {
+			tb.Fatal(err)
 		}
 	}
 }

@@ -47,6 +47,7 @@ type reportedCluster struct {
 	random   *rand.Rand
 	platform platform.Platform
 	fake     *kafkatest.Fake
+	replicas *kafkatest.FakeReassignments
 	auditor  *kafkatest.Auditor
 	file     reportFile
 
@@ -57,9 +58,10 @@ type reportedCluster struct {
 func newReportedCluster(t *testing.T, r *rand.Rand, p platform.Platform) *reportedCluster {
 	t.Helper()
 	fake := kafkatest.StartFake(t, tieredFake())
-	fake.Reassignments(t).FreeRemovedReplicas()
+	replicas := fake.Reassignments(t)
+	replicas.FreeRemovedReplicas()
 	c := &reportedCluster{
-		Workspace: tftest.NewWorkspace(t, ""), random: r, platform: p, fake: fake,
+		Workspace: tftest.NewWorkspace(t, ""), random: r, platform: p, fake: fake, replicas: replicas,
 		auditor: kafkatest.NewAuditor(t, fake.Bootstrap()),
 		applied: reportModel{
 			topics: map[string]modelTopic{}, allowed: map[string]string{}, denied: map[string]string{},
@@ -170,6 +172,7 @@ func (c *reportedCluster) apply(next reportModel, saved savedPlan) appliedFacts 
 	delete(c.Env, "KAFKASTORAGE_ENFORCEMENT")
 	c.applied, c.applied.unknown = next, ""
 
+	c.replicas.ElectLeaders(c.T)
 	facts.lost, facts.after = c.fake.ApplyRetention(), c.needs()
 	note := func(these, without []string, word string) {
 		for _, object := range these {
