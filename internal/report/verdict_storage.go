@@ -72,13 +72,15 @@ func (p Plan) blindSpot() string {
 		return "some disks cannot be read"
 	case p.Storage.Uncounted > 0:
 		return "the budget does not count " + counted(p.Storage.Uncounted, "topic") + " without a size limit"
-	case hasGap(storagelimit.UnmeasuredTopics):
-		return "some write rates cannot be measured"
 	case hasGap(storagelimit.HiddenTopics), p.hasProblem(problem.Warning, problem.IncompleteCheck):
 		return "the provider cannot read all topics or the cluster's defaults"
+	case slices.ContainsFunc(p.Storage.Gaps, warnsOfGrowth):
+		return "some write rates cannot be measured"
 	}
 	return ""
 }
+
+func warnsOfGrowth(gap storagelimit.Gap) bool { return gap.Concerns(storagelimit.Growth{Disks: true}) }
 
 // describeUnchecked names what a plan passes without, and why.
 func (p Plan) describeUnchecked() string {
