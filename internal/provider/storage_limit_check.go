@@ -34,24 +34,30 @@ func (s *storageCheck) judge(ctx context.Context, change storagelimit.Proposal) 
 		return problems
 	}
 
-	problems = append(problems, s.checkCluster(ctx, growth)...)
-	return l.tighten(s.enforcement, problems, change.MayGrow(&s.cluster.Cluster))
-}
-
-// checkCluster warns about conditions under which the disks can fill up whatever the limit rejects.
-func (s *storageCheck) checkCluster(ctx context.Context, growth storagelimit.Growth) (problems []problem.Problem) {
+	var advisories []problem.Problem
 	for _, gap := range s.ledger.Gaps() {
-		if gap.Concerns(growth) {
+		switch {
+		case !gap.Concerns(growth):
+		case gap.IsAdvisory():
+			advisories = append(advisories, gap.Warning())
+		default:
 			problems = append(problems, gap.Warning())
 		}
 	}
+
+	problems = append(problems, s.checkCapacity(ctx, growth)...)
+	return append(l.tighten(s.enforcement, problems, change.MayGrow(&s.cluster.Cluster)), advisories...)
+}
+
+// checkCapacity compares the budget with the disks, which can fill up although the budget has room.
+func (s *storageCheck) checkCapacity(ctx context.Context, growth storagelimit.Growth) []problem.Problem {
 	if !growth.Budget && !growth.Disks {
-		return problems
+		return nil
 	}
 
 	disks, err := s.limiter.client.Usage.Disks(ctx)
 	if err != nil {
-		return problems
+		return nil
 	}
-	return append(problems, storagelimit.CheckCapacity(&s.cluster.Cluster, s.limiter.settings.Quota.Budget(), disks)...)
+	return storagelimit.CheckCapacity(&s.cluster.Cluster, s.limiter.settings.Quota.Budget(), disks)
 }

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
@@ -78,6 +79,19 @@ func TestStrict_EachErrorNamesItsTopic(t *testing.T) {
 
 	w.ExpectError(topic("a", 1, limit)+topic("b", 1, limit), titleMayRunOut,
 		"also adds to broker", "this plan adds so far 0 B the worst case adds 401.0 MiB")
+}
+
+func TestStrict_FutureRecordOfAnotherTopicRejectsNothing(t *testing.T) {
+	t.Parallel()
+	fake := smallDisks(t, map[string]int64{"foreign": 300 << 20 * 6 / 1000})
+	fake.WriteAged(t, "foreign", 1, []time.Duration{-365 * 24 * time.Hour, time.Hour, 0})
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), `storage_quota { enforcement = "strict" }`))
+
+	w.ExpectPlan(declared("a", 10, "")+`data "kafkastorage_disk_usage" "now" {}
+output "problems" { value = data.kafkastorage_disk_usage.now.problems }`).Contains(t, "foreign", "in the future")
+
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 3e8, UsedBytes: 9e7, Topics: map[string]int64{"foreign": 9e7}})
+	w.ExpectPlan(declared("a", 10, ""), "Warning: Write rates cannot be measured", `"foreign"`)
 }
 
 // outcome is what a plan's diagnostics or its report say.

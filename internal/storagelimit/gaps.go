@@ -24,7 +24,9 @@ const (
 	UnresponsiveBrokers
 	// UnknownDiskSizes are those of brokers that respond without them, or that have nothing to report.
 	UnknownDiskSizes
+	// UnmeasuredTopics have offsets that could not be read, and MisdatedTopics have timestamps that give no rate.
 	UnmeasuredTopics
+	MisdatedTopics
 	// HiddenTopics count towards the budget, and HiddenOthers only on the disks.
 	HiddenTopics
 	HiddenOthers
@@ -52,12 +54,18 @@ func (g Gap) Concerns(growth Growth) bool {
 		return draws || growth.Asked || growth.Rate
 	case UnmeasuredTopics:
 		return draws
+	case MisdatedTopics:
+		return draws && g.Title != ""
 	case HiddenTopics: // they only matter if more than an estimate is compared with the limit
 		return draws && !growth.Estimated
 	default:
 		return false
 	}
 }
+
+// IsAdvisory reports whether the gap stays a warning under strict enforcement. A wrong timestamp can last for years,
+// and only the owner of the topic can remove it.
+func (g Gap) IsAdvisory() bool { return g.Kind == MisdatedTopics }
 
 // Gaps returns what the ledger cannot see. They do not depend on the plan.
 func (l *Ledger) Gaps() []Gap { return l.gaps }
@@ -147,14 +155,24 @@ func (l *Ledger) unmeasured() (gaps []Gap) {
 		gaps = append(gaps, UnreadGap(unread[0].name, len(unread)-1, unread[0].Failure()))
 	}
 	if misdated != nil {
-		gaps = append(gaps, Gap{
-			Kind: UnmeasuredTopics, Title: titleUnmeasured,
-			What: fmt.Sprintf("The growth of topic %q%s is unknown, because its first record is dated in the future.",
-				misdated[0].name, andMore(len(misdated)-1)),
-			Fix: howToEndHold,
-		})
+		gaps = append(gaps, l.futureGap(misdated[0], len(misdated)-1))
 	}
 	return gaps
+}
+
+// futureGap is about topics that begin with a record from the future. Plans only warn about them if the largest stores
+// more than a small plan may add.
+func (l *Ledger) futureGap(largest *topic, others int) Gap {
+	gap := Gap{
+		Kind: MisdatedTopics,
+		What: fmt.Sprintf("The growth of topic %q%s is unknown, because its first record is dated in the future.",
+			largest.name, andMore(others)),
+		Fix: howToEndHold,
+	}
+	if l.storesOneIn(100/smallPlanPercent, largest) {
+		gap.Title = titleUnmeasured
+	}
+	return gap
 }
 
 const howToEndHold = "Kafka keeps such a record and all later ones until its time has come. A size limit " +
@@ -167,8 +185,11 @@ func (t *topic) isUnmeasured() bool {
 
 // isSignificant reports whether a topic stores a thousandth of a disk or of the budget. A wrong timestamp can last for
 // years, so a test topic that has one must not be named in every run.
-func (l *Ledger) isSignificant(t *topic) bool {
-	return slices.ContainsFunc(l.storage, func(on *constraint) bool { return t.Stored.ReplicaBytes >= on.size/1000 })
+func (l *Ledger) isSignificant(t *topic) bool { return l.storesOneIn(1000, t) }
+
+// storesOneIn reports whether a topic stores at least one of that many equal parts of a disk or of the budget.
+func (l *Ledger) storesOneIn(parts int64, t *topic) bool {
+	return slices.ContainsFunc(l.storage, func(on *constraint) bool { return t.Stored.ReplicaBytes >= on.size/parts })
 }
 
 // UnreadGap is about a topic, and some others, whose offsets could not be read.

@@ -87,7 +87,9 @@ func (l *Ledger) describeGaps() (sentences []string) {
 	}
 
 	for _, gap := range l.gaps {
-		sentences = append(sentences, strings.Join(strings.Fields(gap.What+" "+gap.Fix), " "))
+		if gap.Kind != HiddenOthers { // with topic_prefix, a team asks about its own topics
+			sentences = append(sentences, strings.Join(strings.Fields(gap.What+" "+gap.Fix), " "))
+		}
 	}
 	return sentences
 }

@@ -148,7 +148,10 @@ func TestHealth_NamesStalledTopicsAndWhatItCannotSee(t *testing.T) {
 		"a hidden topic": {holding(30, 7).edit(func(f *fixture) { clear(f.Topics) }), "cannot describe 1 topic,"},
 		"of another team": {
 			holding(30, 7).edit(func(f *fixture) { clear(f.Topics); f.TopicPrefix = "own." }),
-			"1 topic outside topic_prefix",
+			"",
+		},
+		"of the team itself": {
+			holding(30, 7).edit(func(f *fixture) { clear(f.Topics); f.TopicPrefix = "t" }), "cannot describe 1 topic,",
 		},
 	} {
 		got := test.cluster.health(measured).Problems
