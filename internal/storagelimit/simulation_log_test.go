@@ -122,13 +122,13 @@ func (p *partitionLog) checkRetention(now int64, s *settings) {
 		if !isOld && !isSurplus {
 			return
 		}
-		p.segments, p.start, p.records = p.segments[1:], oldest.end, p.records-oldest.records
+		p.segments, p.start, p.records = p.segments[1:], max(p.start, oldest.end), p.records-oldest.records
 	}
 }
 
-// purge leaves only the last few records readable, and deletes the segments before them.
-func (p *partitionLog) purge() {
-	p.start = max(p.start, p.end-5)
+// purge leaves only some of the last records readable, and deletes the segments before them.
+func (p *partitionLog) purge(readable int64) {
+	p.start = max(p.start, p.end-readable)
 	for len(p.segments) > 1 && p.segments[0].end <= p.start {
 		p.segments, p.records = p.segments[1:], p.records-p.segments[0].records
 	}
@@ -154,6 +154,7 @@ type simulatedTopic struct {
 	isSkewed  bool      // the first partition gets half of them
 	eventHour int64
 	isForeign bool // another workspace manages it
+	isStalled bool // the brokers delete none of its segments
 	logs      []partitionLog
 
 	eras   []era // the oldest first
@@ -235,8 +236,10 @@ func (t *simulatedTopic) clean(log *partitionLog, now int64) {
 	case byCompaction:
 		log.compact(int64(t.perHour)) // an hour of traffic has every key
 	case byPurging:
-		log.purge()
+		log.purge(5)
 	case byRetention, byTiering:
-		log.checkRetention(now, &t.settings)
+		if !t.isStalled {
+			log.checkRetention(now, &t.settings)
+		}
 	}
 }
