@@ -7,6 +7,7 @@ import (
 	"context"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
@@ -48,8 +49,14 @@ func (u *Usage) OffsetsOf(ctx context.Context, topic string, ageMs int64) []meas
 
 func subjectOf(topic Topic) traffic.Subject {
 	settings := topic.Effective()
-	policy, _ := settings.Policy() // a policy that cannot be parsed only costs searches
+
+	// Settings that cannot be parsed only cost searches.
+	policy, _ := settings.Policy()
+	rules, _, _ := retention.ReadDiskRules(settings)
+
+	retentionMs, retentionBytes := rules.OnBrokers()
 	return traffic.Subject{
 		Name: topic.Name, Partitions: topic.Partitions, IsTiered: settings.IsTiered(), IsCompacted: policy.Compact,
+		RetentionMs: retentionMs, RetentionBytes: retentionBytes,
 	}
 }

@@ -73,7 +73,12 @@ func (l *leaders) Ask(question traffic.Question, partitions []measurement.Partit
 	case question.IsTiered && !isSpecial:
 		return l.searchInBatches(partitions, timestamp)
 	}
-	return l.list(l.ctx, partitions, timestamp)
+
+	answers := l.list(l.ctx, partitions, timestamp)
+	if question.Position == traffic.Newest { // a record without a timestamp is reported with -1
+		maps.DeleteFunc(answers, func(_ measurement.Partition, a traffic.Answer) bool { return a.AgeMs > l.nowMs })
+	}
+	return answers
 }
 
 // knowsRemoteEnd is false before Kafka 3.9 (KIP-1005), which takes that question for a search and reads remote

@@ -32,6 +32,8 @@ type Outlook struct {
 	hold        Hold
 
 	start int64 // the position of the oldest segment
+	// overdueBytes should have been deleted already. Whatever delays that may last, so they free no space.
+	overdueBytes int64
 }
 
 // Outlook returns the future of a replica that stores what it got in the past periods, the oldest first, and is
@@ -41,6 +43,8 @@ func (s Scenario) Outlook(past []Period, bytesPerDay int64, hold Hold) *Outlook 
 	for _, period := range past {
 		o.pastMs, o.storedBytes = o.pastMs+period.Ms, o.storedBytes+period.Bytes
 	}
+
+	o.overdueBytes = -o.GrowthBy(0)
 	return o
 }
 
@@ -51,7 +55,7 @@ func (o *Outlook) IsHeld() bool { return o.hold.IsTotal || o.hold.UntilMs > unit
 // calls must not decrease.
 func (o *Outlook) GrowthBy(ms int64) int64 {
 	o.deleteUpTo(o.expired(ms - o.CheckMs - o.Rules.FileDeleteDelayMs))
-	return o.positionAt(ms) - o.start - o.storedBytes
+	return o.positionAt(ms) - o.storedBytes - o.start + o.overdueBytes
 }
 
 // expired returns the position before which retention allows deleting.

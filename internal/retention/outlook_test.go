@@ -52,7 +52,7 @@ func TestOutlook_GainsAndLosesWholeSegments(t *testing.T) {
 			topicconfig.Settings{"retention.ms": day, "segment.ms": day},
 			100,
 			retention.Hold{Position: 100, UntilMs: units.DayMs},
-			[4]int64{-50, 50, -150, -150},
+			[4]int64{50, 150, -50, -50}, // the first segment is overdue, so its deletion does not count
 		},
 		"retention has stopped": {
 			topicconfig.Settings{"retention.ms": day, "retention.bytes": "1"},

@@ -140,13 +140,16 @@ func (l *Ledger) unknownSizes(named []int64) []Gap {
 
 // unmeasured names the topics whose size the ledger projects, but whose rate is lost to bad evidence.
 func (l *Ledger) unmeasured() (gaps []Gap) {
-	var unread, misdated []*topic
+	var unread, misdated, undated []*topic
 	for _, b := range l.ranked(func(b *booking) int64 { return b.topic.Stored.Bytes }) {
 		switch t := b.topic; {
 		case b.reserved > 0 || !t.isUnmeasured():
-		case !errors.Is(t.Failure(), traffic.ErrFutureTimestamp):
+		case t.Failure() != nil && !errors.Is(t.Failure(), traffic.ErrFutureTimestamp):
 			unread = append(unread, t)
-		case l.isSignificant(t):
+		case !l.isSignificant(t):
+		case t.Failure() == nil:
+			undated = append(undated, t)
+		default:
 			misdated = append(misdated, t)
 		}
 	}
@@ -154,8 +157,17 @@ func (l *Ledger) unmeasured() (gaps []Gap) {
 	if unread != nil {
 		gaps = append(gaps, UnreadGap(unread[0].name, len(unread)-1, unread[0].Failure()))
 	}
-	if misdated != nil {
-		gaps = append(gaps, l.futureGap(misdated[0], len(misdated)-1))
+	for _, topics := range groupBy(misdated, (*topic).howToEndHold) {
+		gaps = append(gaps, l.futureGap(topics[0], len(topics)-1))
+	}
+	if undated != nil {
+		gaps = append(gaps, Gap{
+			Kind: MisdatedTopics,
+			What: fmt.Sprintf("The growth of topic %q%s is unknown, because its records cannot be found by timestamp.",
+				undated[0].name, andMore(len(undated)-1)),
+			Fix: "After DeleteRecords, this ends within minutes. If the producers set no timestamps, set " +
+				"message.timestamp.type to LogAppendTime.",
+		})
 	}
 	return gaps
 }
@@ -167,7 +179,7 @@ func (l *Ledger) futureGap(largest *topic, others int) Gap {
 		Kind: MisdatedTopics,
 		What: fmt.Sprintf("The growth of topic %q%s is unknown, because its first record is dated in the future.",
 			largest.name, andMore(others)),
-		Fix: howToEndHold,
+		Fix: largest.howToEndHold(),
 	}
 	if l.storesOneIn(100/smallPlanPercent, largest) {
 		gap.Title = titleUnmeasured
@@ -175,12 +187,20 @@ func (l *Ledger) futureGap(largest *topic, others int) Gap {
 	return gap
 }
 
-const howToEndHold = "Kafka keeps such a record and all later ones until its time has come. A size limit " +
-	"(retention.bytes) ends that, and deletes the oldest records."
+// howToEndHold is the cure for a record that is dated ahead. In a tiered topic, retention.bytes would delete remote
+// records.
+func (t *topic) howToEndHold() string {
+	const cause = "Kafka keeps that record and all later records on the brokers until it has expired. "
+	if t.Bounds.Rules.Tiered {
+		return cause + "To free the disks, set a size limit (local.retention.bytes). The remote tier keeps the records."
+	}
+	return cause + "To free the disks, set a size limit (retention.bytes), which deletes the oldest records."
+}
 
 // isUnmeasured reports whether a topic would have a rate if its offsets could be trusted.
 func (t *topic) isUnmeasured() bool {
-	return t.exists && !t.Bounds.Compacts && t.Failure() != nil && !t.Rates(t.Bounds.RetentionMs).AreKnown()
+	isDamaged := t.Failure() != nil || t.IsUndated()
+	return t.exists && !t.Bounds.Compacts && isDamaged && !t.Rates(t.Bounds.RetentionMs).AreKnown()
 }
 
 // isSignificant reports whether a topic stores a thousandth of a disk or of the budget. A wrong timestamp can last for
@@ -222,6 +242,19 @@ func (l *Ledger) hidden(gap Gap, prefix string, matches func(name string) bool) 
 		which, readable(bytes))
 	gap.Fix = l.cluster.Principal.Grant(prefix+"*", "Describe", "DescribeConfigs")
 	return []Gap{gap}
+}
+
+// groupBy collects the items that have the same key. The groups are in the order of their first items.
+func groupBy[T any, K comparable](items []T, keyOf func(T) K) (groups [][]T) {
+	positions := map[K]int{}
+	for _, item := range items {
+		key := keyOf(item)
+		if _, isKnown := positions[key]; !isKnown {
+			positions[key], groups = len(groups), append(groups, nil)
+		}
+		groups[positions[key]] = append(groups[positions[key]], item)
+	}
+	return groups
 }
 
 func andMore(count int) string {

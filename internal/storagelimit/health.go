@@ -54,30 +54,38 @@ func CheckHealth(c *plan.Cluster, quota Settings, m Measurements) Health {
 
 // describeStalls has one sentence for each reason why topics have stopped deleting.
 func (l *Ledger) describeStalls() (sentences []string) {
-	stalled := map[traffic.Stall][]string{}
+	var stalled []*topic
 	for _, b := range l.ranked(func(b *booking) int64 { return b.topic.Stored.Bytes }) {
 		t := b.topic
 		stall := t.Stall()
 		isGap := stall == traffic.FutureRecord && (t.isUnmeasured() || !l.isSignificant(t))
-		if t.exists && !isGap {
-			stalled[stall] = append(stalled[stall], fmt.Sprintf("%q (%s)", t.name, readable(t.Stored.Bytes)))
+		if stall != traffic.NoStall && !isGap {
+			stalled = append(stalled, t)
 		}
 	}
 
-	for _, cause := range []struct {
-		stall traffic.Stall
-		text  string
-	}{
-		{traffic.FutureRecord, "A record has a timestamp in the future. " + howToEndHold},
-		{traffic.NotCopied, "Check whether the brokers still copy segments to the remote tier."},
-		{traffic.NotDeleted, "Check the brokers' logs for the reason."},
-	} {
-		if topics := stalled[cause.stall]; topics != nil {
-			sentences = append(sentences,
-				fmt.Sprintf("Retention has stopped deleting in %s. %s", enumerate(topics), cause.text))
+	for _, topics := range groupBy(stalled, (*topic).explainStall) {
+		var names []string
+		for _, t := range topics {
+			names = append(names, fmt.Sprintf("%q (%s)", t.name, readable(t.Stored.Bytes)))
 		}
+		sentences = append(sentences,
+			fmt.Sprintf("Retention has stopped deleting in %s. %s", enumerate(names), topics[0].explainStall()))
 	}
 	return sentences
+}
+
+func (t *topic) explainStall() string {
+	switch t.Stall() {
+	case traffic.FutureRecord:
+		return "A record has a timestamp in the future. " + t.howToEndHold()
+	case traffic.NotCopied:
+		return "If tiered storage was just enabled, or the retention or the segment size was just lowered, Kafka is " +
+			"still catching up. Otherwise, check whether the brokers still copy segments to the remote tier."
+	default:
+		return "If the retention or the segment size was just lowered, Kafka is still catching up. Otherwise, check " +
+			"the brokers' logs for the reason."
+	}
 }
 
 func (l *Ledger) describeGaps() (sentences []string) {

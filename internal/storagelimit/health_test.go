@@ -40,7 +40,7 @@ func TestHealth_SaysWhenAndWho(t *testing.T) {
 		},
 		"a load that has ended": {
 			disks().with("new", kept(7), 24*mib, 6*hour).
-				edit(func(f *fixture) { f.Offsets["new"][0].HasPaused = true }),
+				edit(func(f *fixture) { f.Offsets["new"][0].Hours = []int64{0} }),
 			measured, -1, "",
 		},
 		"a rise": {

@@ -77,10 +77,15 @@ type livePartition struct {
 	places []*constraint
 }
 
-// growthBy is capped, so that no sum of replicas overflows.
+// growthBy is capped, so that no sum of replicas overflows. A replica that is between two loads frees no space, because
+// the next load replaces what expires.
 func (p livePartition) growthBy(hours int64) int64 {
 	const most = 1 << 46 // 64 TiB
-	return min(p.outlook.GrowthBy(hours*units.HourMs), most)
+	growth := min(p.outlook.GrowthBy(hours*units.HourMs), most)
+	if p.rate.IsBetweenLoads() {
+		return max(growth, 0)
+	}
+	return growth
 }
 
 func (l *Ledger) eachPartition(visit func(livePartition)) {

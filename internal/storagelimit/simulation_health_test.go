@@ -4,7 +4,6 @@
 package storagelimit_test
 
 import (
-	"math"
 	"math/rand/v2"
 	"testing"
 
@@ -51,34 +50,60 @@ func TestSimulation_ProblemsStayEmptyOnASteadyFleet_Slow(t *testing.T) {
 // exceeds its limit within four months, or is said to.
 func TestSimulation_HoursLeftMatchWhatHappens_Slow(t *testing.T) {
 	t.Parallel()
-	const horizon = 120 * 24
+	even, cyclic := []workload{steady}, []workload{steady, dailyCycle, nightlyBatch, weeklyCycle}
+	for name, test := range map[string]struct {
+		patterns             clusterPatterns
+		leastRight, mostLate float64 // percentages
+	}{
+		"steady traffic":                     {clusterPatterns{even, even}, 95, 2},
+		"the other topics have cycles": {clusterPatterns{even, cyclic}, 84, 12},
+		// The first days of a topic do not show its cycle, and the forecast has no peaks within a day.
+		"all topics have cycles": {clusterPatterns{cyclic, cyclic}, 71, 22},
+	} {
+		clusters := casesOr(t, 200)
+		right, early, late := judgeHoursLeft(t, clusters, test.patterns)
+		cases := right + early + late
 
-	var cases, right int
-	for seed := range uint64(casesOr(t, 200)) {
-		w := newGrowingCluster(rand.New(rand.NewPCG(59, seed)))
-		said, real := int64(math.MaxInt32), w.forecast().hoursUntil(85, horizon*5/4)
-		if hours := w.report().health(measured).HoursLeft; hours != nil {
-			said = *hours
+		t.Logf("%s: %d of %d are within 20%%, %d are early and %d late", name, right, cases, early, late)
+		if percent(right, cases) < test.leastRight || percent(late, cases) > test.mostLate || cases < clusters/3 {
+			t.Errorf("%s: want %v%% right, at most %v%% late, and a third of the clusters to count",
+				name, test.leastRight, test.mostLate)
 		}
-		if min(said, real) > horizon {
-			continue
-		}
-
-		if cases++; 5*max(said-real, real-said) <= real {
-			right++
-		} else {
-			t.Logf("cluster %d: %d hours instead of %d", seed, said, real)
-		}
-	}
-
-	t.Logf("%d of %d are within 20%%", right, cases)
-	if percent(right, cases) < 95 || cases < casesOr(t, 200)/3 {
-		t.Error("want 95%, and a third of the clusters to count")
 	}
 }
 
+// clusterPatterns are the workloads from which the growing topic and the others are drawn.
+type clusterPatterns struct{ growing, others []workload }
+
+// judgeHoursLeft counts forecasts. A late one promises over 20% more time than there is.
+func judgeHoursLeft(t *testing.T, clusters int, patterns clusterPatterns) (right, early, late int) {
+	t.Helper()
+	const horizon = 120 * 24
+
+	for seed := range uint64(clusters) {
+		w := newGrowingCluster(rand.New(rand.NewPCG(59, seed)), patterns)
+		said, real := int64(never), w.forecast().hoursUntil(85, horizon*5/4)
+		if hours := w.report().health(measured).HoursLeft; hours != nil {
+			said = *hours
+		}
+
+		switch {
+		case min(said, real) > horizon:
+		case 5*(said-real) > real:
+			late++
+			t.Logf("cluster %d is late: %d hours instead of %d", seed, said, real)
+		case 5*(real-said) > real:
+			early++
+			t.Logf("cluster %d is early: %d hours instead of %d", seed, said, real)
+		default:
+			right++
+		}
+	}
+	return right, early, late
+}
+
 // newGrowingCluster has unequal disks, of which the fullest is 30 to 80% full, and every kind of cleanup.
-func newGrowingCluster(r *rand.Rand) *world {
+func newGrowingCluster(r *rand.Rand, patterns clusterPatterns) *world {
 	s := &sequence{world: &world{now: weekHours}, random: r}
 	for id := range pick[int64](r, 3, 4, 6) {
 		s.brokers = append(s.brokers, placement.Broker{ID: id})
@@ -86,17 +111,19 @@ func newGrowingCluster(r *rand.Rand) *world {
 	disks := len(s.brokers) * pick(r, 1, 1, 2)
 	s.sizes, s.nonKafka = make([]int64, disks), make([]int64, disks)
 
-	newTopic := func(scale float64) *simulatedTopic {
+	newTopic := func(scale float64, patterns []workload) *simulatedTopic {
 		t := s.randomTopic(scale)
-		t.workload = steady
+		if t.workload = patterns[0]; len(patterns) > 1 {
+			t.workload = pick(r, patterns...)
+		}
 		return t
 	}
 	for range 12 {
-		s.create(newTopic(1))
+		s.create(newTopic(1, patterns.others))
 		s.play(r.Int64N(24), nil)
 	}
 
-	culprit := newTopic(pick(r, 2.0, 5, 20))
+	culprit := newTopic(pick(r, 2.0, 5, 20), patterns.growing)
 	culprit.cleanup, culprit.retentionHours = pick(r, byRetention, byRetention, byTiering), pick[int64](r, 168, 720)
 	switch r.IntN(4) {
 	case 0: // it is new
@@ -141,5 +168,5 @@ func (w *world) hoursUntil(percent, most int64) int64 {
 			}
 		}
 	}
-	return math.MaxInt32
+	return never
 }

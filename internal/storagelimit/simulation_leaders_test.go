@@ -42,9 +42,11 @@ func (w *world) report() *fixture {
 
 	var subjects []traffic.Subject
 	for _, t := range w.topics {
+		bounds := f.BoundsOf(f.Topics[t.name])
 		subjects = append(subjects, traffic.Subject{
 			Name: t.name, Partitions: int64(len(t.logs)), Stored: f.Disks.Topics[t.name],
 			IsTiered: t.cleanup == byTiering, IsCompacted: t.cleanup == byCompaction,
+			RetentionMs: bounds.RetentionMs, RetentionBytes: bounds.RetentionBytes,
 		})
 	}
 	f.Offsets = traffic.Survey(leaders, subjects)
@@ -97,7 +99,8 @@ func (l simulatedLeaders) answer(question traffic.Question, t *simulatedTopic, l
 	offset := start
 	for _, b := range log.batchesFrom(start) {
 		if ageMs := (l.now - b.dated) * hour; question.Position == traffic.Oldest || ageMs <= question.AgeMs {
-			return traffic.Answer{IsFound: true, Offset: offset, AgeMs: ageMs}
+			intoTheHour := hour * max(0, offset-b.start) / (b.end - b.start) // if the log starts within the batch
+			return traffic.Answer{IsFound: true, Offset: offset, AgeMs: ageMs - intoTheHour}
 		}
 		offset = b.end
 	}

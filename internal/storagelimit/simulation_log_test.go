@@ -70,8 +70,8 @@ func (s settings) state() plan.State {
 // segment has the timestamps of its first and its newest record, in hours, and the offset after the last.
 type segment struct{ opened, newest, records, end int64 }
 
-// batch is the records before an offset that were written in one hour with one timestamp.
-type batch struct{ written, dated, end int64 }
+// batch is the records between two offsets that were written in one hour, and are dated within one hour.
+type batch struct{ written, dated, start, end int64 }
 
 type partitionLog struct {
 	disks    []int // the leader's first
@@ -221,7 +221,7 @@ func (t *simulatedTopic) write(now int64, keepsBatches bool) {
 		add := func(dated, records int64) {
 			log.write(dated, records, &t.settings)
 			if keepsBatches && records > 0 {
-				log.batches = append(log.batches, batch{now, dated, log.end})
+				log.batches = append(log.batches, batch{now, dated, log.end - records, log.end})
 			}
 		}
 		if t.damage.misdatesOneRecord(now, id) {

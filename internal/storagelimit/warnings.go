@@ -138,6 +138,8 @@ func whyUnmeasured(t *topic) string {
 		reason = "The rate of a compacted topic cannot be measured."
 	case errors.Is(t.Failure(), traffic.ErrFutureTimestamp):
 		reason = "Its first record is dated in the future, so its rate cannot be measured."
+	case t.IsUndated():
+		reason = "Its records cannot be found by timestamp, so its rate cannot be measured."
 	case t.Failure() != nil:
 		reason = "Its offsets cannot be read."
 	}

@@ -60,6 +60,37 @@ func TestWorkloads_AreJudgedAsRecorded(t *testing.T) {
 	}
 }
 
+// These two tests hold whatever is recorded in the table.
+func TestWorkloads_OrdinaryWeeksRarelyRejectOrPage(t *testing.T) {
+	t.Parallel()
+	var all mistakes
+	for _, w := range ordinaryWeeks {
+		all.add(w.play(workloadDiskBytes).mistakes)
+	}
+
+	if len(all.rejections) > 15 || len(all.pages) > 7 {
+		t.Errorf("%d hours have a rejection, and %d a page", len(all.rejections), len(all.pages))
+	}
+}
+
+func TestWorkloads_AlarmLastsWhileTheTopicIsWritten(t *testing.T) {
+	t.Parallel()
+	for _, w := range incidents {
+		played := w.play(workloadDiskBytes)
+		if len(played.named) == 0 {
+			t.Fatalf("%s: the topic is never named", w.name)
+		}
+
+		for hour := played.named[0]; hour <= weekHours && hour < played.limitHour; hour++ {
+			isWritten := min(w.traffic(hour-1), w.traffic(hour-2), w.traffic(hour-3)) > 0
+			if isWritten && !slices.Contains(played.named, hour) {
+				t.Errorf("%s: the topic is only named in the hours %s", w.name, played.named)
+				break
+			}
+		}
+	}
+}
+
 func tabulate(title string, workloads []namedWorkload) string {
 	var text strings.Builder
 	table := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)

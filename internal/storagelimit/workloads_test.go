@@ -211,7 +211,7 @@ func lateFirstRecord(hours int64) twist {
 	return func(_ *world, t *simulatedTopic, _ int64) {
 		log := &t.logs[0]
 		if left := log.batchesFrom(log.start); len(left) > 0 && left[0].end > log.start+1 {
-			late := batch{written: left[0].written, dated: left[0].dated - hours, end: log.start + 1}
+			late := batch{written: left[0].written, dated: left[0].dated - hours, start: log.start, end: log.start + 1}
 			log.batches = slices.Insert(left, 0, late)
 		}
 	}

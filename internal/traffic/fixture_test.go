@@ -38,9 +38,10 @@ func (a ages) with(age, writtenAgo float64) ages {
 type cluster struct {
 	partitions []ages
 	// deleted is the number of records before the first of each partition.
-	deleted  int64
-	settings topicconfig.Settings
-	fails    func(traffic.Question, measurement.Partition) bool
+	deleted   int64
+	isUndated bool
+	settings  topicconfig.Settings
+	fails     func(traffic.Question, measurement.Partition) bool
 
 	searches map[string]int // by topic
 }
@@ -74,7 +75,7 @@ func (c *cluster) answer(q traffic.Question, records ages) traffic.Answer {
 	case traffic.Oldest:
 	}
 
-	if i < 0 || len(records) == 0 {
+	if i < 0 || len(records) == 0 || c.isUndated {
 		return traffic.Answer{}
 	}
 	return traffic.Answer{IsFound: true, Offset: c.deleted + int64(i), AgeMs: int64(records[i] * float64(hour))}
@@ -88,6 +89,7 @@ func (c *cluster) subject(name string) traffic.Subject {
 	}
 	return traffic.Subject{
 		Name: name, Partitions: int64(len(c.partitions)), IsTiered: c.settings.IsTiered(), Stored: stored,
+		RetentionMs: c.bounds().RetentionMs, RetentionBytes: c.bounds().RetentionBytes,
 	}
 }
 
@@ -102,11 +104,13 @@ func (c *cluster) survey(topics int) measurement.Logs {
 	return traffic.Survey(c, subjects)
 }
 
-func (c *cluster) log() traffic.Log {
+func (c *cluster) bounds() plan.Bounds {
 	state := plan.State{Partitions: int64(len(c.partitions)), Settings: c.settings.Over(topicconfig.KafkaDefaults())}
-	return traffic.Log{
-		Bounds: new(plan.Cluster).BoundsOf(state), Stored: c.subject("").Stored, Offsets: c.survey(1)["t0"],
-	}
+	return new(plan.Cluster).BoundsOf(state)
+}
+
+func (c *cluster) log() traffic.Log {
+	return traffic.Log{Bounds: c.bounds(), Stored: c.subject("").Stored, Offsets: c.survey(1)["t0"]}
 }
 
 func keeping(hours int64) topicconfig.Settings {

@@ -47,6 +47,12 @@ func (l Log) Failure() error {
 	return nil
 }
 
+// IsUndated reports whether a partition has records that no search by timestamp finds. Producers before Kafka 0.10 set
+// no timestamps. For some minutes after DeleteRecords, a search can also end in a segment that awaits its deletion.
+func (l Log) IsUndated() bool {
+	return slices.ContainsFunc(l.Offsets, func(p measurement.Offsets) bool { return p.IsUndated })
+}
+
 // OldestAgeMs is the age of a partition's first record, or 0 if it is unknown.
 func (l Log) OldestAgeMs(id int) int64 { return l.partition(id).OldestAgeMs }
 
@@ -54,9 +60,9 @@ func (l Log) OldestAgeMs(id int) int64 { return l.partition(id).OldestAgeMs }
 func (l Log) IsHardlyWritten() bool {
 	var records int64
 	for _, p := range l.Offsets {
-		records += p.End
+		records = saturating.Add(records, p.End)
 	}
-	return !l.Bounds.Compacts && l.Failure() == nil && records < hardlyAnyRecords
+	return !l.Bounds.Compacts && l.Failure() == nil && !l.IsUndated() && records < hardlyAnyRecords
 }
 
 // meter converts records to bytes.
@@ -67,7 +73,7 @@ func (l Log) meter() (m meter) {
 	for id, p := range l.Offsets {
 		bytes, isReported := l.Stored.Partitions[int32(id)]
 		if isReported && p.LocalStart < p.End { // otherwise only deleted records are left
-			m.records, m.bytes = m.records+p.End-p.LocalStart, m.bytes+bytes
+			m.records, m.bytes = saturating.Add(m.records, p.End-p.LocalStart), saturating.Add(m.bytes, bytes)
 		}
 	}
 	return m
@@ -82,6 +88,14 @@ func (m meter) perDay(records, periodMs int64) int64 {
 	return saturating.MulDiv(m.bytesOf(records), units.DayMs, periodMs)
 }
 
+// perDayAfterFirst is like perDay for a period that begins with its first record, which therefore does not count.
+func (m meter) perDayAfterFirst(records, periodMs int64) int64 {
+	if records < 2 || periodMs <= 0 {
+		return 0
+	}
+	return m.perDay(records-1, periodMs)
+}
+
 // isMeasurable is false if offsets have gaps from compaction, if no records are left, or if recent ones are in the
 // remote tier only, so that their size is unknown.
 func (l Log) isMeasurable(m meter) bool {
@@ -94,7 +108,7 @@ func spanOf(p measurement.Offsets) int64 {
 	switch {
 	case p.Recent == p.End:
 		return 0
-	case p.Recent > p.Start:
+	case p.Recent > p.Start+p.Backdated:
 		return units.WeekMs
 	}
 	return max(p.RecentAgeMs, 1)

@@ -15,17 +15,18 @@ import (
 // purges, keeps its size and has no outlook.
 func (l Log) Outlooks(rates Estimates) []*retention.Outlook {
 	outlooks := make([]*retention.Outlook, len(rates))
-	m, shape := l.meter(), l.shape()
+	m, stall := l.meter(), l.Stall()
+	histories := l.histories(m)
 	for id, rate := range rates {
 		if rate.Basis != Unknown && rate.Basis != Purged {
-			outlooks[id] = l.Bounds.Outlook(l.past(id, m, shape), rate.Current, l.hold(id, m, rate))
+			outlooks[id] = l.Bounds.Outlook(l.past(id, m, histories[id]), rate.Current, l.hold(id, m, stall))
 		}
 	}
 	return outlooks
 }
 
 // past returns when a partition got what it stores, the oldest period first.
-func (l Log) past(id int, m meter, shape []int64) []retention.Period {
+func (l Log) past(id int, m meter, h history) []retention.Period {
 	p := l.partition(id)
 	span, recent := spanOf(p), m.bytesOf(p.End-p.Recent)
 	if span == 0 && p.Failure == nil {
@@ -44,8 +45,14 @@ func (l Log) past(id int, m meter, shape []int64) []retention.Period {
 		}
 	}
 
-	for _, day := range dailyBytes(p, m, m.perDay(p.End-p.Recent, max(span, 1)), shape) {
-		add(ms+units.DayMs, bytes+day)
+	if h.isFlooded() {
+		add(sustainedHours*units.HourMs, saturating.MulDiv(h.sustained(), sustainedHours, 24))
+	}
+
+	var ofDays int64
+	for i, day := range h.days {
+		ofDays = saturating.Add(ofDays, day)
+		add(int64(i+1)*units.DayMs, ofDays)
 	}
 	add(span, recent)
 
@@ -76,7 +83,7 @@ func (l Log) extrapolate(known []retention.Period, knownMs, bytes int64) int64 {
 }
 
 // hold returns what keeps retention from deleting a partition's records.
-func (l Log) hold(id int, m meter, rate Estimate) retention.Hold {
+func (l Log) hold(id int, m meter, stall Stall) retention.Hold {
 	p := l.partition(id)
 	switch {
 	case p.Future != nil && p.Failure != nil:
@@ -84,5 +91,5 @@ func (l Log) hold(id int, m meter, rate Estimate) retention.Hold {
 	case p.Future != nil:
 		return retention.Hold{Position: m.bytesOf(max(0, p.Future.Offset-p.LocalStart)), UntilMs: p.Future.AheadMs}
 	}
-	return retention.Hold{IsTotal: l.stallOf(id, rate) != NoStall}
+	return retention.Hold{IsTotal: stall == NotCopied || stall == NotDeleted}
 }

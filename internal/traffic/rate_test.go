@@ -4,6 +4,7 @@
 package traffic_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
@@ -67,6 +68,14 @@ func TestRates_DamageCostsOneRung(t *testing.T) {
 
 	expect("no damage", traffic.Days, 240, cluster{partitions: one(five)})
 	expect("a record is dated back", traffic.Days, 240, cluster{partitions: one(five.with(-year, 96))})
+	expect("the first record is a month late", traffic.Days, 240,
+		cluster{partitions: one(daily(240).with(30*24, 24)), deleted: 9, settings: keeping(24)})
+	expect("the first record is three days late", traffic.Days, 240,
+		cluster{partitions: one(daily(240).with(4*24, 24)), deleted: 9, settings: keeping(24)})
+	expect("no timestamps", traffic.Unknown, 0, cluster{partitions: one(five), isUndated: true})
+	expect("none in a tiered topic", traffic.Unknown, 0, cluster{partitions: one(five), isUndated: true, settings: tiered})
+	expect("none are found after a purge", traffic.Purged, 0,
+		cluster{partitions: one(five), isUndated: true, deleted: 9, settings: keeping(-1)})
 	expect("a record is dated ahead", traffic.Average, 240, cluster{partitions: one(five.with(year, 96))})
 	expect("before the week", traffic.Average, 240, cluster{partitions: one(nine.with(year, 200))})
 	expect("in a tiered topic", traffic.Average, 240, cluster{partitions: one(nine.with(year, 200)), settings: tiered})
@@ -93,7 +102,7 @@ func TestRates_DamageCostsOneRung(t *testing.T) {
 	expect("it was just raised", traffic.Refilling, 240, cluster{partitions: short, deleted: 9})
 	expect("and the last hour is missing", traffic.Refilling, 240,
 		cluster{partitions: short, deleted: 9, fails: failing(traffic.Since, hour)})
-	expect("a load has ended", traffic.Young, 0, cluster{partitions: one(sixHours[:40]), deleted: 9})
+	expect("a load has ended", traffic.Refilling, 0, cluster{partitions: one(sixHours[:40]), deleted: 9})
 	expect("a new topic", traffic.Young, 0, cluster{partitions: short})
 	expect("a purged topic", traffic.Purged, 0, cluster{partitions: short, deleted: 9, settings: keeping(-1)})
 	expect("a compacted topic", traffic.Unknown, 0,
@@ -118,7 +127,7 @@ func TestRates_OfATieredTopicFollowItsLargestPartition(t *testing.T) {
 
 func TestRates_CurrentOneFollowsARise(t *testing.T) {
 	t.Parallel()
-	sixHours := daily(240)[180:]
+	week, sixHours := daily(24, 24, 24, 24, 24, 24, 24), daily(240)[180:]
 	for name, test := range map[string]struct {
 		records ages
 		want    int64
@@ -126,12 +135,16 @@ func TestRates_CurrentOneFollowsARise(t *testing.T) {
 		"steady":                {daily(70, 70, 70, 70, 70, 70, 70), 70},
 		"after a weekend":       {daily(70, 7, 7, 70, 70, 70, 70), 52},
 		"before one":            {daily(70, 70, 70, 70, 42, 7, 42), 53},
-		"a rise of a day":       {daily(31, 20, 20, 20, 20, 20, 20), 31},
-		"too small":             {daily(30, 20, 20, 20, 20, 20, 20), 20},
+		"a rise of a day":       {daily(72, 47, 47, 47, 47, 47, 47), 72},
+		"too small":             {daily(72, 48, 48, 48, 48, 48, 48), 48},
 		"a rise of four days":   {daily(70, 70, 70, 70, 21, 21, 21), 70},
 		"it ended a day ago":    {daily(20, 90, 20, 20, 20, 20, 20), 20},
 		"a new topic":           {sixHours, 240},
 		"a load that has ended": {sixHours[:40], 0},
+		"a load of two hours":   {sixHours[40:], 0},
+		"tenfold for two hours": {slices.Concat(week[:166], sixHours[40:]), 24},
+		"tenfold for three":     {slices.Concat(week[:165], sixHours[30:]), 240},
+		"in a log of one day":   {slices.Concat(week[144:162], sixHours), 240},
 	} {
 		log := (&cluster{partitions: []ages{test.records}}).log()
 		if got := log.Rates(log.Bounds.RetentionMs)[0].Current; got != test.want {

@@ -5,13 +5,15 @@ package traffic
 
 import (
 	"errors"
+	"math"
+	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// Stall is the likely reason why a partition stores more than twice what its retention explains.
+// Stall is the likely reason why a partition still stores segments that Kafka should have deleted.
 type Stall int
 
 // The stalls.
@@ -26,82 +28,86 @@ const (
 	NotDeleted
 )
 
-// Stall returns the stall of the first partition that has one.
+// Stall returns why the topic has stopped deleting. One partition decides for all, because the ages of the others'
+// records may not have been looked up.
 func (l Log) Stall() Stall {
-	for id, rate := range l.Rates(l.Bounds.RetentionMs) {
-		if stall := l.stallOf(id, rate); stall != NoStall {
-			return stall
+	stall, m := NoStall, l.meter()
+	for id, h := range l.histories(m) {
+		switch {
+		case l.sizeOf(id) <= l.explainedBytes(id, h):
+		case l.partition(id).Future != nil:
+			return FutureRecord
+		case l.Bounds.Rules.Tiered:
+			stall = NotCopied
+		default:
+			stall = NotDeleted
 		}
 	}
-	return NoStall
+	return stall
 }
 
-func (l Log) stallOf(id int, rate Estimate) Stall {
+// explainedBytes is the most that a partition can store while retention works. Counted amounts have a margin of a
+// quarter, because records differ in size. Amounts that follow from a rate are doubled.
+func (l Log) explainedBytes(id int, h history) int64 {
 	if l.Bounds.CompactsOnly {
-		return NoStall
+		return unbounded
 	}
 
-	isOverdue := l.hasExpiredRecords(id) || l.hasExpiredLongAgo(id)
-	switch {
-	case l.partition(id).Future != nil && (isOverdue || l.isHeldByFuture(id)):
-		return FutureRecord
-	case !isOverdue && !l.isBeyondSizeLimit(id, rate.High):
-		return NoStall
-	case l.Bounds.Rules.Tiered:
-		return NotCopied
+	rate := slices.Max(append([]int64{h.average}, h.days...))
+	return min(l.explainedBySize(rate), l.explainedByCount(id), l.explainedByRate(id, rate))
+}
+
+const unbounded = math.MaxInt64
+
+// explainedBySize allows for what producers write between two retention checks.
+func (l Log) explainedBySize(bytesPerDay int64) int64 {
+	if !l.Bounds.HasSizeLimit() {
+		return unbounded
 	}
-	return NotDeleted
+	return saturating.Mul(2, max(l.Bounds.MaxBytes(), l.Bounds.Project(retention.Log{BytesPerDay: bytesPerDay}).Peak))
 }
 
-// isBeyondSizeLimit allows for what producers write between two retention checks.
-func (l Log) isBeyondSizeLimit(id int, bytesPerDay int64) bool {
-	allowed := max(l.Bounds.MaxBytes(), l.Bounds.Project(retention.Log{BytesPerDay: bytesPerDay}).Peak)
-	return l.Bounds.HasSizeLimit() && l.sizeOf(id)/2 > allowed
-}
-
-// hasExpiredRecords reports whether the records that are older than the retention outweigh the others by two segments.
-// Only the oldest segment can hold such records. Ages are known in whole days, up to a week.
-func (l Log) hasExpiredRecords(id int) bool {
+// explainedByCount is the size of the unexpired records and of the oldest segment, which alone can hold expired ones.
+// Records are counted in whole days, up to a week.
+func (l Log) explainedByCount(id int) int64 {
 	p := l.partition(id)
-	retentionMs, expires := l.Bounds.RetentionMs.Bounded()
-	if !expires || retentionMs > units.WeekMs || l.Bounds.Compacts {
-		return false
+	keptMs, expires := l.Bounds.RetentionMs.Bounded()
+	if l.Bounds.Cleanup.DailyBelowPercent > 0 {
+		keptMs = saturating.Add(keptMs, units.DayMs)
 	}
 
-	days := (retentionMs + units.DayMs - 1) / units.DayMs
-	if l.Bounds.Cleanup.DailyBelowPercent > 0 {
-		days++
+	isCounted := expires && keptMs <= units.WeekMs && p.LocalStart < p.End && !p.IsUndated && !l.Bounds.Compacts
+	if awaitsCheck := p.OldestAgeMs > 0 && p.OldestAgeMs-keptMs < units.HourMs; !isCounted || awaitsCheck {
+		return unbounded
 	}
 
 	unexpired := p.End - p.Recent
-	if p.Days != nil && days < daysPerWeek {
-		unexpired = 0
-		for _, records := range p.Days[:max(days, 1)] {
-			unexpired += records
+	for day, records := range p.Days {
+		if day > 0 && int64(day)*units.DayMs >= keptMs {
+			unexpired -= records
 		}
 	}
 
-	local := p.End - p.LocalStart
-	excess := saturating.MulDiv(l.sizeOf(id), max(0, local-2*unexpired), max(local, 1))
-	return days <= daysPerWeek && excess/2 > l.Bounds.Rules.SegmentBytes
+	bytes := saturating.MulDiv(l.sizeOf(id), unexpired, p.End-p.LocalStart)
+	return saturating.Add(saturating.MulDiv(bytes, 5, 4), l.Bounds.Rules.SegmentBytes)
 }
 
-// hasExpiredLongAgo reports whether the first record has outlived its segment by twice the retention. That segment may
-// have had the default segment.ms of a week.
-func (l Log) hasExpiredLongAgo(id int) bool {
-	if l.Bounds.Compacts || l.Bounds.Cleanup.KeepsActiveSegment {
-		return false
+// explainedByRate is what a rate writes within the retention. Traffic may have fallen, so this only applies if a
+// timestamp gives a reason for doubt: one that lies days ahead, or that of a first record which expired long ago.
+func (l Log) explainedByRate(id int, bytesPerDay int64) int64 {
+	p := l.partition(id)
+	keptMs, _ := l.Bounds.RetentionMs.Bounded()
+	if !l.Bounds.Expires() || p.Failure != nil && !errors.Is(p.Failure, ErrFutureTimestamp) {
+		return unbounded
 	}
 
-	sinceRoll := l.OldestAgeMs(id) - max(l.Bounds.Rules.SegmentMs, units.WeekMs) - units.DayMs
-	return sinceRoll > 0 && retention.AtMost(sinceRoll/2).Exceeds(l.Bounds.RetentionMs)
-}
-
-// isHeldByFuture reports whether a record that is dated days ahead is the first, or follows some that have long
-// expired. Kafka rolls a segment for such a record, so it usually is the first once the earlier ones are deleted.
-func (l Log) isHeldByFuture(id int) bool {
-	p := l.partition(id)
-	followsExpired := retention.AtMost(max(p.OldestAgeMs, 0) / 2).Exceeds(l.Bounds.RetentionMs)
-	return l.Bounds.Expires() && p.Future.AheadMs > units.DayMs &&
-		(errors.Is(p.Failure, ErrFutureTimestamp) || followsExpired)
+	// The oldest segment may have been written with the default segment.ms of a week.
+	lifetimeMs := saturating.Add(2*keptMs+units.DayMs, max(l.Bounds.Rules.SegmentMs, units.WeekMs))
+	switch {
+	case p.Future != nil && p.Future.AheadMs > units.DayMs:
+		return saturating.MulDiv(bytesPerDay, 2*keptMs, units.DayMs)
+	case p.OldestAgeMs > lifetimeMs && !l.Bounds.Compacts && !l.Bounds.Cleanup.KeepsActiveSegment:
+		return saturating.MulDiv(bytesPerDay, lifetimeMs, units.DayMs)
+	}
+	return unbounded
 }

@@ -15,13 +15,17 @@ import (
 func TestSurvey_CountsTheDaysOfFewPartitions(t *testing.T) {
 	t.Parallel()
 	records := daily(slices.Repeat([]int{24}, 9)...)
+	localDay := topicconfig.Settings{"local.retention.ms": "86400000"}.Over(tiered)
 	for name, test := range map[string]struct {
 		settings topicconfig.Settings
 		searches int
 	}{
-		// The oldest record, the week and the last hour of each partition, and six days of some.
-		"local":  {nil, 3*4000 + 6*3000},
+		// The oldest record, the week and the last three hours of each partition, and six days of some.
+		"local":  {nil, 5*4000 + 6*3000},
 		"tiered": {tiered, 4000 + 6*100},
+		// The last hours of a tiered partition are only searched if they are on the brokers.
+		"a local day":       {localDay, 4000 + 9*100},
+		"a full local tier": {topicconfig.Settings{"local.retention.bytes": "9"}.Over(localDay), 4000 + 6*100},
 	} {
 		c := &cluster{partitions: slices.Repeat([]ages{records}, 10), settings: test.settings}
 		c.survey(400)
