@@ -7,6 +7,7 @@ import (
 	"context"
 	"encoding/base64"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -54,6 +55,21 @@ func (r *Real) OpenedSegments(tb testing.TB) int {
 		tb.Fatal(err)
 	}
 	return count
+}
+
+// StopUploads makes every copy of a topic's segments to the remote tier fail, until the test ends.
+func (r *Real) StopUploads(tb testing.TB, topic string) {
+	tb.Helper()
+	marker := filepath.Join(r.tierFolder(), topic+".stopped") // RemoteTier.java looks for it
+	if err := os.WriteFile(marker, nil, 0o600); err != nil {
+		tb.Fatal(err)
+	}
+
+	tb.Cleanup(func() {
+		if err := os.Remove(marker); err != nil {
+			tb.Error(err)
+		}
+	})
 }
 
 // Offsets are the boundaries of a partition's local and remote logs.

@@ -5,6 +5,7 @@ package kafkatest
 
 import (
 	"context"
+	"math"
 	"strconv"
 	"strings"
 	"testing"
@@ -12,6 +13,9 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kgo"
 )
+
+// Undated is the age of a record without a timestamp, as producers before Kafka 0.10 wrote it.
+const Undated time.Duration = math.MaxInt64
 
 // WriteAged is [WriteAgedTo] for a topic's first partition.
 func WriteAged(ctx context.Context, servers, topic string, size int, ages []time.Duration) error {
@@ -45,10 +49,15 @@ func writeAged(ctx context.Context, cluster []kgo.Opt, topic string, partitions,
 	now, value := time.Now(), make([]byte, size)
 	var records []*kgo.Record
 	for i, age := range ages {
+		timestamp := now.Add(-age)
+		if age == Undated {
+			timestamp = time.UnixMilli(-1)
+		}
+
 		for partition := range int32(partitions) {
 			records = append(records, &kgo.Record{
 				Topic: topic, Partition: partition, Key: strconv.AppendInt(nil, int64(i), 10), Value: value,
-				Timestamp: now.Add(-age),
+				Timestamp: timestamp,
 			})
 		}
 	}

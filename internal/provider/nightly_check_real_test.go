@@ -56,8 +56,8 @@ func TestRealNightlyCheck_NamesARiseOfHalfADay(t *testing.T) {
 	c.write(history{name: "clicks", partitions: 3, retention: 7 * oneDay, perDay: 6, ages: ages})
 
 	values, problems := nightly(w)
-	expectBetween(t, values, "hours_until_limit", 6, 18)
-	problems.Contains(t, `Growing fastest: "clicks" by 3`, "(usually 6.")
+	expectBetween(t, values, "hours_until_limit", 5, 8)
+	problems.Contains(t, `Growing fastest: "clicks" by 6`, "(usually 6.")
 
 	w.ExpectPlan(weekOf(0.5)) // plans keep last week's rate
 }

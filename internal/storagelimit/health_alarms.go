@@ -55,7 +55,10 @@ func (a *alarm) horizonHours() int64 {
 	return max(a.hoursLeft, 24)
 }
 
-// describeAlarms has one sentence for each cause, about the disk that has the least time left.
+// maxCauses is how many causes get a sentence of their own. On a full cluster, every disk can have another.
+const maxCauses = 4
+
+// describeAlarms has one sentence for each of the most urgent causes, about the disk that has the least time left.
 func (l *Ledger) describeAlarms(alarms []*alarm) (sentences []string) {
 	slices.SortStableFunc(alarms, func(a, b *alarm) int {
 		return cmp.Or(cmp.Compare(a.horizonHours(), b.horizonHours()), cmp.Compare(a.hoursLeft, b.hoursLeft),
@@ -63,42 +66,60 @@ func (l *Ledger) describeAlarms(alarms []*alarm) (sentences []string) {
 	})
 	l.findShares(alarms)
 
-	for len(alarms) > 0 {
-		first, cause := alarms[0], alarms[0].cause()
+	type cause struct {
+		kind  kind
+		topic *topic
+	}
 
-		var others []*constraint
-		alarms = slices.DeleteFunc(alarms[1:], func(a *alarm) bool {
-			isSame := a.on.kind == first.on.kind && a.cause() == cause
-			if isSame {
-				others = append(others, a.on)
-			}
-			return isSame
-		})
-		sentences = append(sentences, first.describeTime()+first.describeCauses()+describeOthers(others))
+	var omitted []*alarm
+	for _, group := range groupBy(alarms, func(a *alarm) cause { return cause{a.on.kind, a.cause()} }) {
+		first := group[0]
+		if len(sentences) >= maxCauses && first.on.kind == diskBytes {
+			omitted = append(omitted, group...)
+			continue
+		}
+
+		sentence := first.describeTime() + first.describeCauses()
+		if len(group) > 1 {
+			sentence += fmt.Sprintf(" The same cause affects %s.", nameDisks(group[1:]))
+		}
+		sentences = append(sentences, sentence)
+	}
+
+	if omitted != nil {
+		sentences = append(sentences, fmt.Sprintf("Other causes take %s above the limit.", nameDisks(omitted)))
 	}
 	return sentences
 }
 
-// findShares fills in the shares of alarms, which must be in the order of their horizons.
+// findShares fills in the shares of alarms.
 func (l *Ledger) findShares(alarms []*alarm) {
 	if len(alarms) == 0 {
 		return
 	}
 
+	byConstraint := map[*constraint]*alarm{}
 	for _, a := range alarms {
+		byConstraint[a.on] = a
 		l.findStored(a)
 	}
 
 	l.eachPartition(func(p livePartition) {
-		lasting := p.lastingGrowth()
-		for _, a := range alarms {
-			for _, on := range p.places {
-				if on == a.on {
-					s := a.share(p.topic)
-					s.current, s.usual = s.current+p.rate.Current, s.usual+p.rate.Expected
-					s.soon, s.lasting = s.soon+p.growthBy(a.horizonHours()), saturating.Add(s.lasting, lasting)
-				}
+		var affected []*alarm
+		for _, on := range p.places {
+			if a := byConstraint[on]; a != nil {
+				affected = append(affected, a)
 			}
+		}
+
+		// A forecast only moves forward in time.
+		slices.SortFunc(affected, func(a, b *alarm) int { return cmp.Compare(a.horizonHours(), b.horizonHours()) })
+
+		lasting := p.lastingGrowth()
+		for _, a := range affected {
+			s := a.share(p.topic)
+			s.current, s.usual = saturating.Add(s.current, p.rate.Current), saturating.Add(s.usual, p.rate.Expected)
+			s.soon, s.lasting = s.soon+p.growthBy(a.horizonHours()), saturating.Add(s.lasting, lasting)
 		}
 	})
 }
@@ -110,9 +131,12 @@ func (l *Ledger) findStored(a *alarm) {
 			a.share(b.topic).stored += bytes
 		}
 	}
+	if a.on.kind != budgetBytes {
+		return
+	}
 
 	for name, b := range l.bookings {
-		if a.on.kind == budgetBytes && l.covers(name) {
+		if l.covers(name) {
 			a.share(b.topic).stored = b.topic.Stored.Bytes
 		}
 	}
@@ -189,7 +213,7 @@ func roughly(hours int64) string {
 	const hoursPerMonth = 730
 	switch {
 	case hours <= urgentHours:
-		return fmt.Sprint(hours, " h")
+		return units.Count(hours, "hour")
 	case hours < 2*hoursPerMonth:
 		return fmt.Sprint((hours+12)/24, " days")
 	}
@@ -233,10 +257,11 @@ func (s *share) describeSize() string {
 	return readable(s.stored)
 }
 
-// describeOthers names the further disks of a sentence.
-func describeOthers(disks []*constraint) string {
-	if len(disks) == 0 {
-		return ""
+// nameDisks lists the disks of some alarms.
+func nameDisks(alarms []*alarm) string {
+	var disks []*constraint
+	for _, a := range alarms {
+		disks = append(disks, a.on)
 	}
 	slices.SortFunc(disks, func(a, b *constraint) int {
 		return cmp.Or(cmp.Compare(a.broker, b.broker), cmp.Compare(a.path, b.path))
@@ -250,5 +275,5 @@ func describeOthers(disks []*constraint) string {
 	if !slices.ContainsFunc(disks, func(d *constraint) bool { return d.path != "" }) {
 		names = []string{nameBrokers(brokers)}
 	}
-	return fmt.Sprintf(" The same cause affects %s.", enumerate(names))
+	return enumerate(names)
 }

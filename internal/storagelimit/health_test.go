@@ -35,7 +35,7 @@ func TestHealth_SaysWhenAndWho(t *testing.T) {
 		"steady": {disks(), measured, -1, ""},
 		"a new topic": {
 			disks().with("new", kept(7), 24*mib, 6*hour), measured, 5,
-			`Broker 0 is at 66%, and reaches its limit of 85% in about 5 h. Growing fastest: "new" by 96.0 MiB a ` +
+			`Broker 0 is at 66%, and reaches its limit of 85% in about 5 hours. Growing fastest: "new" by 96.0 MiB a ` +
 				`day (usually 0 B).` + others,
 		},
 		"a load that has ended": {
@@ -46,7 +46,7 @@ func TestHealth_SaysWhenAndWho(t *testing.T) {
 		"a rise": {
 			newFixture(3, 100*mib).written("a", kept(7), 32<<10, 6<<10, 6<<10, 6<<10, 6<<10, 6<<10, 6<<10), measured,
 			16,
-			`Broker 0 is at 68%, and reaches its limit of 85% in about 16 h. Growing fastest: "a" by 32.0 MiB a ` +
+			`Broker 0 is at 68%, and reaches its limit of 85% in about 16 hours. Growing fastest: "a" by 32.0 MiB a ` +
 				`day (usually 6.0 MiB).` + others,
 		},
 		"a rise with more than 72 hours left": {
@@ -70,12 +70,12 @@ func TestHealth_SaysWhenAndWho(t *testing.T) {
 		},
 		"one of two log directories": {
 			newFixture(1, 100*mib, 100*mib).written("a", topic(1, 1, 13*day, unlimited), steady(10)...), measured, 37,
-			`Log directory "/data/0" of broker 0 is at 70%, and reaches its limit of 85% in about 37 h. Growing ` +
+			`Log directory "/data/0" of broker 0 is at 70%, and reaches its limit of 85% in about 37 hours. Growing ` +
 				`fastest: "a" by 10.0 MiB a day.`,
 		},
 		"a budget": {
 			express, capacity(300*mib, 85), 37,
-			`The budget is at 70%, and reaches its limit of 85% in about 37 h. Growing fastest: "a" by 30.0 MiB ` +
+			`The budget is at 70%, and reaches its limit of 85% in about 37 hours. Growing fastest: "a" by 30.0 MiB ` +
 				`a day.`,
 		},
 		"neither disks nor a budget": {

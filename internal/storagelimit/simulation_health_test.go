@@ -55,7 +55,7 @@ func TestSimulation_HoursLeftMatchWhatHappens_Slow(t *testing.T) {
 		patterns             clusterPatterns
 		leastRight, mostLate float64 // percentages
 	}{
-		"steady traffic":                     {clusterPatterns{even, even}, 95, 2},
+		"steady traffic":               {clusterPatterns{even, even}, 95, 2},
 		"the other topics have cycles": {clusterPatterns{even, cyclic}, 84, 12},
 		// The first days of a topic do not show its cycle, and the forecast has no peaks within a day.
 		"all topics have cycles": {clusterPatterns{cyclic, cyclic}, 71, 22},

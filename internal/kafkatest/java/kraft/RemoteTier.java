@@ -4,6 +4,8 @@
 package kafkastorage;
 
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,11 +15,12 @@ import org.apache.kafka.server.log.remote.storage.RemoteLogSegmentMetadata;
 import org.apache.kafka.server.log.remote.storage.RemoteStorageException;
 import org.apache.kafka.server.log.remote.storage.RemoteStorageManager;
 
-/** Kafka's remote tier in a local folder, which also counts the segments that brokers open. */
+/** Kafka's remote tier in a local folder, which also counts the segments that brokers open, and can fail uploads. */
 public final class RemoteTier implements RemoteStorageManager {
     private static final AtomicLong opened = new AtomicLong();
 
     private final LocalTieredStorage folder = new LocalTieredStorage();
+    private Path root;
 
     /** Returns the number of segments that all brokers of this JVM have opened. */
     static long openedSegments() {
@@ -45,6 +48,9 @@ public final class RemoteTier implements RemoteStorageManager {
     @Override
     public Optional<RemoteLogSegmentMetadata.CustomMetadata> copyLogSegmentData(
         RemoteLogSegmentMetadata segment, LogSegmentData data) throws RemoteStorageException {
+        if (Files.exists(root.resolve(segment.topicIdPartition().topic() + ".stopped"))) {
+            throw new RemoteStorageException("a test has stopped the uploads of this topic");
+        }
         return folder.copyLogSegmentData(segment, data);
     }
 
@@ -55,6 +61,7 @@ public final class RemoteTier implements RemoteStorageManager {
 
     @Override
     public void configure(Map<String, ?> settings) {
+        root = Path.of(settings.get("dir").toString());
         folder.configure(settings);
     }
 
