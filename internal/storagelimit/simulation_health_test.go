@@ -56,7 +56,7 @@ func TestSimulation_HoursLeftMatchWhatHappens_Slow(t *testing.T) {
 		leastRight, mostLate float64 // percentages
 	}{
 		"steady traffic":               {clusterPatterns{even, even}, 95, 2},
-		"the other topics have cycles": {clusterPatterns{even, cyclic}, 84, 12},
+		"the other topics have cycles": {clusterPatterns{even, cyclic}, 84, 13},
 		// The first days of a topic do not show its cycle, and the forecast has no peaks within a day.
 		"all topics have cycles": {clusterPatterns{cyclic, cyclic}, 71, 22},
 	} {

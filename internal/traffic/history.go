@@ -105,10 +105,12 @@ func (h *history) isFirstDayALoad() bool {
 }
 
 // Traffic has risen if it exceeds risePercent of what is usual. An ordinary hour can differ from its day by a factor of
-// dailySwing: office hours alone make that three.
+// dailySwing: office hours alone make that three. The quietest hour of the night, in which the nightly check tends
+// to run, can lie below its day by a factor of nightlyLull.
 const (
 	risePercent = 150
 	dailySwing  = 4
+	nightlyLull = 6
 )
 
 // expected is the median day, which neither a weekend nor a bulk load moves. The history must have a whole day.
@@ -139,15 +141,18 @@ func (h *history) repeated() int64 {
 	return slices.Min(h.days[:min(3, len(h.days))])
 }
 
-// current raises the expected rate by a recent rise.
+// current raises the expected rate by a recent rise, as far as the last hours or the day before confirm it.
 func (h *history) current(expected int64) int64 {
-	if h.isFlooded() {
-		return max(expected, h.sustained())
+	switch sustained := h.sustained(); {
+	case h.isFlooded():
+		return max(expected, sustained)
+	case !h.hasLastDayRisen():
+		return expected
+	case sustained >= h.days[0]/nightlyLull:
+		return max(expected, h.days[0])
+	default:
+		return max(expected, sustained, min(h.days[0], h.days[1]))
 	}
-	if h.hasLastDayRisen() {
-		return max(expected, min(h.days[0], max(h.sustained(), h.days[1])))
-	}
-	return expected
 }
 
 // isFlooded reports whether the sustained rate is more than the time of day explains. It is compared with the busiest
