@@ -22,14 +22,14 @@ func (u *Usage) Logs(ctx context.Context) measurement.Logs {
 	logs, _ := u.logs.get(func() (measurement.Logs, error) {
 		snapshot := u.cluster.cachedSnapshot()
 
-		var subjects []traffic.Subject
+		var topics []traffic.Topic
 		for _, name := range snapshot.TopicNames() {
-			subject := subjectOf(snapshot.Topics[name])
-			subject.Stored = disks.Topics[name]
-			subjects = append(subjects, subject)
+			topic := trafficTopicOf(snapshot.Topics[name])
+			topic.Stored = disks.Topics[name]
+			topics = append(topics, topic)
 		}
 
-		logs := traffic.Survey(u.leaders(ctx, snapshot), subjects)
+		logs := traffic.ReadOffsets(u.leaders(ctx, snapshot), topics)
 		// franz-go would keep 2 KiB of metadata for each topic.
 		u.conn.Library().PurgeTopicsFromClient(snapshot.TopicNames()...)
 		return logs, ctx.Err()
@@ -44,10 +44,10 @@ func (u *Usage) OffsetsOf(ctx context.Context, topic string, ageMs int64) []meas
 	if err != nil {
 		return nil
 	}
-	return traffic.OffsetsSince(u.leaders(ctx, snapshot), subjectOf(snapshot.Topics[topic]), ageMs)
+	return traffic.OffsetsSince(u.leaders(ctx, snapshot), trafficTopicOf(snapshot.Topics[topic]), ageMs)
 }
 
-func subjectOf(topic Topic) traffic.Subject {
+func trafficTopicOf(topic Topic) traffic.Topic {
 	settings := topic.Effective()
 
 	// Settings that cannot be parsed only cost searches.
@@ -55,7 +55,7 @@ func subjectOf(topic Topic) traffic.Subject {
 	rules, _, _ := retention.ReadDiskRules(settings)
 
 	retentionMs, retentionBytes := rules.OnBrokers()
-	return traffic.Subject{
+	return traffic.Topic{
 		Name: topic.Name, Partitions: topic.Partitions, IsTiered: settings.IsTiered(), IsCompacted: policy.Compact,
 		RetentionMs: retentionMs, RetentionBytes: retentionBytes,
 	}

@@ -21,7 +21,7 @@ import (
 )
 
 // On a tiered partition, every search by timestamp waits in the broker's queue for remote reads, even if a local
-// segment has the answer. The queue holds 100 and rejects the rest (remote.log.reader.max.pending.tasks), and consumers
+// segment has the result. The queue holds 100 and rejects the rest (remote.log.reader.max.pending.tasks), and consumers
 // need it too. Before Kafka 4.0, a broker searches one partition after another, so a batch must also be small enough to
 // finish in time.
 const (
@@ -37,15 +37,15 @@ var timestamps = map[traffic.Position]int64{
 
 var errNoOffsets = errors.New("a leader did not report offsets in time")
 
-type offsetAnswers = map[measurement.Partition]traffic.Answer
+type lookupResults = map[measurement.Partition]traffic.Result
 
-// leaders implements [traffic.Leaders] for one survey, whose ages all count from the same moment.
+// leaders implements [traffic.Leaders] for one reading of the offsets, whose ages all count from the same moment.
 type leaders struct {
 	ctx      context.Context
 	usage    *Usage
 	snapshot *Snapshot
 	nowMs    int64
-	// optionalTime is what is left for optional questions.
+	// optionalTime is what is left for optional lookups.
 	optionalTime time.Duration
 }
 
@@ -53,35 +53,35 @@ func (u *Usage) leaders(ctx context.Context, snapshot *Snapshot) *leaders {
 	return &leaders{ctx, u, snapshot, time.Now().UnixMilli(), u.conn.RequestTimeout()}
 }
 
-// Ask sends ListOffsets requests.
-func (l *leaders) Ask(question traffic.Question, partitions []measurement.Partition) offsetAnswers {
-	if question.IsOptional {
+// LookUp sends ListOffsets requests.
+func (l *leaders) LookUp(lookup traffic.Lookup, partitions []measurement.Partition) lookupResults {
+	if lookup.IsOptional {
 		if l.optionalTime <= 0 {
-			return unanswered(partitions, errNoOffsets)
+			return allFailed(partitions, errNoOffsets)
 		}
 		defer func(began time.Time) { l.optionalTime -= time.Since(began) }(time.Now())
 	}
 
-	timestamp, isSpecial := timestamps[question.Position]
-	if question.Position == traffic.Since {
-		timestamp = max(0, l.nowMs-question.AgeMs)
+	timestamp, isSpecial := timestamps[lookup.Position]
+	if lookup.Position == traffic.Since {
+		timestamp = max(0, l.nowMs-lookup.AgeMs)
 	}
 
 	switch {
-	case question.Position == traffic.RemoteEnd && !l.knowsRemoteEnd():
+	case lookup.Position == traffic.RemoteEnd && !l.knowsRemoteEnd():
 		return nil
-	case question.IsTiered && !isSpecial:
+	case lookup.IsTiered && !isSpecial:
 		return l.searchInBatches(partitions, timestamp)
 	}
 
-	answers := l.list(l.ctx, partitions, timestamp)
-	if question.Position == traffic.Newest { // a record without a timestamp is reported with -1
-		maps.DeleteFunc(answers, func(_ measurement.Partition, a traffic.Answer) bool { return a.AgeMs > l.nowMs })
+	results := l.list(l.ctx, partitions, timestamp)
+	if lookup.Position == traffic.Newest { // a record without a timestamp is reported with -1
+		maps.DeleteFunc(results, func(_ measurement.Partition, a traffic.Result) bool { return a.AgeMs > l.nowMs })
 	}
-	return answers
+	return results
 }
 
-// knowsRemoteEnd is false before Kafka 3.9 (KIP-1005), which takes that question for a search and reads remote
+// knowsRemoteEnd is false before Kafka 3.9 (KIP-1005), which takes that lookup for a search and reads remote
 // segments.
 func (l *leaders) knowsRemoteEnd() bool {
 	capabilities, err := l.usage.cluster.Capabilities(l.ctx)
@@ -89,8 +89,8 @@ func (l *leaders) knowsRemoteEnd() bool {
 }
 
 // searchInBatches sends one batch at a time to each leader. A leader that does not respond gets no further batch.
-func (l *leaders) searchInBatches(partitions []measurement.Partition, timestamp int64) offsetAnswers {
-	answers := unanswered(partitions, errNoOffsets)
+func (l *leaders) searchInBatches(partitions []measurement.Partition, timestamp int64) lookupResults {
+	results := allFailed(partitions, errNoOffsets)
 
 	var mu sync.Mutex
 	var group sync.WaitGroup
@@ -99,7 +99,7 @@ func (l *leaders) searchInBatches(partitions []measurement.Partition, timestamp 
 			for batch := range slices.Chunk(led, tieredSearchBatch) {
 				found, err := l.searchWithRetries(batch, timestamp)
 				mu.Lock()
-				maps.Copy(answers, found)
+				maps.Copy(results, found)
 				mu.Unlock()
 				if err != nil {
 					return
@@ -108,7 +108,7 @@ func (l *leaders) searchInBatches(partitions []measurement.Partition, timestamp 
 		})
 	}
 	group.Wait()
-	return answers
+	return results
 }
 
 func (l *leaders) byLeader(partitions []measurement.Partition) map[int64][]measurement.Partition {
@@ -121,37 +121,37 @@ func (l *leaders) byLeader(partitions []measurement.Partition) map[int64][]measu
 }
 
 // searchWithRetries repeats the searches that failed. It returns an error if the time ran out.
-func (l *leaders) searchWithRetries(batch []measurement.Partition, timestamp int64) (offsetAnswers, error) {
+func (l *leaders) searchWithRetries(batch []measurement.Partition, timestamp int64) (lookupResults, error) {
 	ctx, cancel := l.usage.conn.WithAttemptTimeout(l.ctx)
 	defer cancel()
 
-	answers, attempts := offsetAnswers{}, 0
+	results, attempts := lookupResults{}, 0
 	err := l.usage.conn.Retry(ctx, func() error {
-		maps.Copy(answers, l.list(ctx, batch, timestamp))
-		batch = stillOpen(batch, answers)
+		maps.Copy(results, l.list(ctx, batch, timestamp))
+		batch = stillOpen(batch, results)
 		if attempts++; len(batch) == 0 || attempts == tieredSearchAttempts {
 			return nil
 		}
-		return conn.Retriable(answers[batch[0]].Err)
+		return conn.Retriable(results[batch[0]].Err)
 	})
-	return answers, err
+	return results, err
 }
 
-func stillOpen(partitions []measurement.Partition, answers offsetAnswers) []measurement.Partition {
+func stillOpen(partitions []measurement.Partition, results lookupResults) []measurement.Partition {
 	return slices.DeleteFunc(slices.Clone(partitions), func(id measurement.Partition) bool {
-		answer, isAnswered := answers[id]
-		return isAnswered && answer.Err == nil
+		result, hasResult := results[id]
+		return hasResult && result.Err == nil
 	})
 }
 
 // list sends one request to each leader. kadm can only ask for whole topics. If the request is repeated, the leaders
 // that have answered are left alone.
-func (l *leaders) list(ctx context.Context, partitions []measurement.Partition, timestamp int64) offsetAnswers {
-	c, answers := l.usage.conn, offsetAnswers{}
+func (l *leaders) list(ctx context.Context, partitions []measurement.Partition, timestamp int64) lookupResults {
+	c, results := l.usage.conn, lookupResults{}
 	_, err := conn.ReadDirect(ctx, c.Connection, func(ctx context.Context) (_ struct{}, err error) {
-		for _, shard := range c.Library().RequestSharded(ctx, listRequest(stillOpen(partitions, answers), timestamp)) {
+		for _, shard := range c.Library().RequestSharded(ctx, listRequest(stillOpen(partitions, results), timestamp)) {
 			if response, ok := shard.Resp.(*kmsg.ListOffsetsResponse); ok && shard.Err == nil {
-				l.collect(answers, response, conn.BrokerName(shard.Meta))
+				l.collect(results, response, conn.BrokerName(shard.Meta))
 			}
 			err = cmp.Or(err, shard.Err)
 		}
@@ -161,8 +161,8 @@ func (l *leaders) list(ctx context.Context, partitions []measurement.Partition, 
 	if err == nil || errors.Is(err, context.DeadlineExceeded) {
 		err = errNoOffsets
 	}
-	all := unanswered(partitions, err)
-	maps.Copy(all, answers)
+	all := allFailed(partitions, err)
+	maps.Copy(all, results)
 	return all
 }
 
@@ -183,27 +183,27 @@ func listRequest(partitions []measurement.Partition, timestamp int64) *kmsg.List
 	return request
 }
 
-// collect adds the partitions of a response to answers. A broker that is too old for a position has found nothing.
-func (l *leaders) collect(answers offsetAnswers, response *kmsg.ListOffsetsResponse, broker string) {
+// collect adds the partitions of a response to results. A broker that is too old for a position has found nothing.
+func (l *leaders) collect(results lookupResults, response *kmsg.ListOffsetsResponse, broker string) {
 	for _, topic := range response.Topics {
 		for _, p := range topic.Partitions {
-			var answer traffic.Answer
+			var result traffic.Result
 			switch {
 			case p.ErrorCode == kerr.UnsupportedVersion.Code:
 			case p.ErrorCode != 0:
-				answer.Err = newError("ListOffsets", "", p.ErrorCode, nil, broker)
+				result.Err = newError("ListOffsets", "", p.ErrorCode, nil, broker)
 			case p.Offset >= 0:
-				answer = traffic.Answer{IsFound: true, Offset: p.Offset, AgeMs: l.nowMs - p.Timestamp}
+				result = traffic.Result{IsFound: true, Offset: p.Offset, AgeMs: l.nowMs - p.Timestamp}
 			}
-			answers[measurement.Partition{Topic: topic.Topic, ID: p.Partition}] = answer
+			results[measurement.Partition{Topic: topic.Topic, ID: p.Partition}] = result
 		}
 	}
 }
 
-func unanswered(partitions []measurement.Partition, err error) offsetAnswers {
-	answers := make(offsetAnswers, len(partitions))
+func allFailed(partitions []measurement.Partition, err error) lookupResults {
+	results := make(lookupResults, len(partitions))
 	for _, id := range partitions {
-		answers[id] = traffic.Answer{Err: err}
+		results[id] = traffic.Result{Err: err}
 	}
-	return answers
+	return results
 }

@@ -38,12 +38,12 @@ func CheckHealth(c *plan.Cluster, quota Settings, m Measurements) Health {
 	health := Health{Brokers: l.brokerSizes()}
 
 	var alarms []*alarm
-	for _, course := range l.courses() {
-		hours, isReached := course.hoursLeft()
+	for _, forecast := range l.diskForecasts() {
+		hours, isReached := forecast.hoursLeft()
 		if isReached && (health.HoursLeft == nil || hours < *health.HoursLeft) {
 			health.HoursLeft = &hours
 		}
-		if on := course.on; isReached && hours <= urgentHours || on.expected.exceeds(on.limit) {
+		if on := forecast.on; isReached && hours <= urgentHours || on.expected.exceeds(on.limit) {
 			alarms = append(alarms, &alarm{on: on, hoursLeft: hours, isReached: isReached})
 		}
 	}

@@ -68,15 +68,15 @@ func (d damage) clockError(now int64) int64 {
 	return 0
 }
 
-// fails reports whether a question gets no answer. A fifth of the searches fail, whatever their order.
-func (d damage) fails(question traffic.Question, partition int32) bool {
+// fails reports whether a lookup gets no result. A fifth of the searches fail, whatever their order.
+func (d damage) fails(lookup traffic.Lookup, partition int32) bool {
 	switch {
 	case d.kind == missingLeaders:
 		return int(partition)%d.every == 0
-	case d.kind != failedSearches || question.Position < traffic.Oldest:
+	case d.kind != failedSearches || lookup.Position < traffic.Oldest:
 		return false
 	}
-	return rand.New(rand.NewPCG(d.seed, uint64(question.AgeMs+int64(partition)))).IntN(5) == 0
+	return rand.New(rand.NewPCG(d.seed, uint64(lookup.AgeMs+int64(partition)))).IntN(5) == 0
 }
 
 // settingsAt returns the settings that a damaged topic had in an hour, instead of s.

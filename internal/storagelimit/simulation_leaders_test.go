@@ -13,7 +13,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
-// report returns what the provider makes of the brokers' answers.
+// report returns what the provider makes of the brokers' results.
 func (w *world) report() *fixture {
 	f := newFixture(int64(len(w.brokers)), make([]int64, w.disksPerBroker())...)
 	f.Brokers, f.Capabilities.CheckIntervalMs = w.brokers, hour
@@ -40,45 +40,45 @@ func (w *world) report() *fixture {
 		return f.Topics[name].Assignments
 	})
 
-	var subjects []traffic.Subject
+	var topics []traffic.Topic
 	for _, t := range w.topics {
 		bounds := f.BoundsOf(f.Topics[t.name])
-		subjects = append(subjects, traffic.Subject{
+		topics = append(topics, traffic.Topic{
 			Name: t.name, Partitions: int64(len(t.logs)), Stored: f.Disks.Topics[t.name],
 			IsTiered: t.cleanup == byTiering, IsCompacted: t.cleanup == byCompaction,
 			RetentionMs: bounds.RetentionMs, RetentionBytes: bounds.RetentionBytes,
 		})
 	}
-	f.Offsets = traffic.Survey(leaders, subjects)
+	f.Offsets = traffic.ReadOffsets(leaders, topics)
 	return f
 }
 
-// simulatedLeaders answer from the records, as Kafka does.
+// simulatedLeaders search the records, as Kafka does.
 type simulatedLeaders struct {
 	now    int64
 	topics map[string]*simulatedTopic
 }
 
-func (l simulatedLeaders) Ask(
-	question traffic.Question, partitions []measurement.Partition,
-) map[measurement.Partition]traffic.Answer {
-	answers := map[measurement.Partition]traffic.Answer{}
+func (l simulatedLeaders) LookUp(
+	lookup traffic.Lookup, partitions []measurement.Partition,
+) map[measurement.Partition]traffic.Result {
+	results := map[measurement.Partition]traffic.Result{}
 	for _, id := range partitions {
 		t := l.topics[id.Topic]
-		if t.damage.fails(question, id.ID) {
-			answers[id] = traffic.Answer{Err: errors.New("no answer")}
+		if t.damage.fails(lookup, id.ID) {
+			results[id] = traffic.Result{Err: errors.New("no result")}
 		} else {
-			answers[id] = l.answer(question, t, &t.logs[id.ID])
+			results[id] = l.find(lookup, t, &t.logs[id.ID])
 		}
 	}
-	return answers
+	return results
 }
 
-func (l simulatedLeaders) answer(question traffic.Question, t *simulatedTopic, log *partitionLog) traffic.Answer {
-	at := func(offset int64) traffic.Answer { return traffic.Answer{IsFound: true, Offset: offset} }
+func (l simulatedLeaders) find(lookup traffic.Lookup, t *simulatedTopic, log *partitionLog) traffic.Result {
+	at := func(offset int64) traffic.Result { return traffic.Result{IsFound: true, Offset: offset} }
 	start := t.logStart(log)
 
-	switch question.Position {
+	switch lookup.Position {
 	case traffic.LogStart:
 		return at(start)
 	case traffic.LocalStart, traffic.RemoteEnd:
@@ -88,23 +88,23 @@ func (l simulatedLeaders) answer(question traffic.Question, t *simulatedTopic, l
 	case traffic.Newest:
 		local := log.batchesFrom(log.start)
 		if len(local) == 0 {
-			return traffic.Answer{}
+			return traffic.Result{}
 		}
 		newest := slices.MaxFunc(local, func(a, b batch) int { return cmp.Compare(a.dated, b.dated) })
-		return traffic.Answer{IsFound: true, Offset: newest.end - 1, AgeMs: (l.now - newest.dated) * hour}
+		return traffic.Result{IsFound: true, Offset: newest.end - 1, AgeMs: (l.now - newest.dated) * hour}
 	case traffic.Oldest, traffic.Since:
 	}
 
 	// A search returns the first record, by offset, whose timestamp is not before the wanted one.
 	offset := start
 	for _, b := range log.batchesFrom(start) {
-		if ageMs := (l.now - b.dated) * hour; question.Position == traffic.Oldest || ageMs <= question.AgeMs {
+		if ageMs := (l.now - b.dated) * hour; lookup.Position == traffic.Oldest || ageMs <= lookup.AgeMs {
 			intoTheHour := hour * max(0, offset-b.start) / (b.end - b.start) // if the log starts within the batch
-			return traffic.Answer{IsFound: true, Offset: offset, AgeMs: ageMs - intoTheHour}
+			return traffic.Result{IsFound: true, Offset: offset, AgeMs: ageMs - intoTheHour}
 		}
 		offset = b.end
 	}
-	return traffic.Answer{}
+	return traffic.Result{}
 }
 
 // logStart is the first readable offset. The remote tier keeps everything.

@@ -192,7 +192,7 @@ func (p projection) plannedPartition(id int64, replaced bool) size {
 		s.worst = max(s.worst, worst)
 	}
 
-	if p.rates[id].Basis == traffic.Unknown {
+	if p.rates[id].Source == traffic.Unknown {
 		return p.withoutRate(s, stored, after.RetainsMoreThan(p.Bounds))
 	}
 	return s
@@ -214,7 +214,7 @@ func (p projection) withoutRate(s size, stored int64, grows bool) size {
 // partition returns an existing partition's log and rate.
 func (p projection) partition(id int64) (retention.Log, traffic.Rate) {
 	log, r := retention.Log{StoredBytes: p.Stored.Partitions[int32(id)]}, p.shortfall.Over(p.Bounds.Partitions)
-	if measured := p.rates[id]; measured.Basis != traffic.Unknown {
+	if measured := p.rates[id]; measured.Source != traffic.Unknown {
 		log.OldestAgeMs, r = p.OldestAgeMs(int(id)), r.Plus(measured.Rate)
 	}
 	return log, r
@@ -224,7 +224,7 @@ func (p projection) partition(id int64) (retention.Log, traffic.Rate) {
 // peaks at one segment.
 func (p projection) sizeOf(id int64, log retention.Log, r traffic.Rate) size {
 	s := sizeAt(p.with, log, r)
-	if p.rates[id].Basis == traffic.Purged {
+	if p.rates[id].Source == traffic.Purged {
 		s.peak = max(s.peak, p.with.Rules.SegmentBytes)
 		s.worst = max(s.worst, s.peak)
 	}

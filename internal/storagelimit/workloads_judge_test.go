@@ -19,7 +19,7 @@ import (
 
 const (
 	yearHours = 365 * 24
-	// workloadMonday is the world's time at hour 0 of a workload. The weeks before it fill the longest finite retention.
+	// workloadMonday is the world's time at hour 0 of a workload. The weeks before it fill every finite retention.
 	workloadMonday    = 6 * weekHours
 	workloadDiskBytes = 1024 * gib
 	workloadResults   = "testdata/workloads.txt"

@@ -34,74 +34,74 @@ func (a ages) with(age, writtenAgo float64) ages {
 	return slices.Insert(slices.Clone(a), slices.IndexFunc(a, func(own float64) bool { return own <= writtenAgo }), age)
 }
 
-// cluster has topics whose records each have one byte, and answers for their leaders.
+// cluster has topics whose records each have one byte, and stands in for their leaders.
 type cluster struct {
 	partitions []ages
 	// deleted is the number of records before the first of each partition.
 	deleted   int64
 	isUndated bool
 	settings  topicconfig.Settings
-	fails     func(traffic.Question, measurement.Partition) bool
+	fails     func(traffic.Lookup, measurement.Partition) bool
 
 	searches map[string]int // by topic
 }
 
-func (c *cluster) Ask(q traffic.Question, all []measurement.Partition) map[measurement.Partition]traffic.Answer {
-	answers := map[measurement.Partition]traffic.Answer{}
+func (c *cluster) LookUp(lookup traffic.Lookup, all []measurement.Partition) map[measurement.Partition]traffic.Result {
+	results := map[measurement.Partition]traffic.Result{}
 	for _, id := range all {
-		if q.Position >= traffic.Oldest {
+		if lookup.Position >= traffic.Oldest {
 			c.searches[id.Topic]++
 		}
 
-		answers[id] = c.answer(q, c.partitions[id.ID])
-		if c.fails != nil && c.fails(q, id) {
-			answers[id] = traffic.Answer{Err: errors.New("no answer")}
+		results[id] = c.find(lookup, c.partitions[id.ID])
+		if c.fails != nil && c.fails(lookup, id) {
+			results[id] = traffic.Result{Err: errors.New("no result")}
 		}
 	}
-	return answers
+	return results
 }
 
-func (c *cluster) answer(q traffic.Question, records ages) traffic.Answer {
+func (c *cluster) find(lookup traffic.Lookup, records ages) traffic.Result {
 	var i int
-	switch q.Position {
+	switch lookup.Position {
 	case traffic.LogStart, traffic.LocalStart, traffic.RemoteEnd:
-		return traffic.Answer{IsFound: true, Offset: c.deleted}
+		return traffic.Result{IsFound: true, Offset: c.deleted}
 	case traffic.LogEnd:
-		return traffic.Answer{IsFound: true, Offset: c.deleted + int64(len(records))}
+		return traffic.Result{IsFound: true, Offset: c.deleted + int64(len(records))}
 	case traffic.Newest:
 		i = slices.Index(records, slices.Min(append(ages{1e9}, records...)))
 	case traffic.Since:
-		i = slices.IndexFunc(records, func(age float64) bool { return age*float64(hour) <= float64(q.AgeMs) })
+		i = slices.IndexFunc(records, func(age float64) bool { return age*float64(hour) <= float64(lookup.AgeMs) })
 	case traffic.Oldest:
 	}
 
 	if i < 0 || len(records) == 0 || c.isUndated {
-		return traffic.Answer{}
+		return traffic.Result{}
 	}
-	return traffic.Answer{IsFound: true, Offset: c.deleted + int64(i), AgeMs: int64(records[i] * float64(hour))}
+	return traffic.Result{IsFound: true, Offset: c.deleted + int64(i), AgeMs: int64(records[i] * float64(hour))}
 }
 
-func (c *cluster) subject(name string) traffic.Subject {
+func (c *cluster) topic(name string) traffic.Topic {
 	stored := measurement.Stored{Partitions: map[int32]int64{}}
 	for id, records := range c.partitions {
 		stored.Partitions[int32(id)] = int64(len(records))
 		stored.ReplicaBytes += int64(len(records))
 	}
-	return traffic.Subject{
+	return traffic.Topic{
 		Name: name, Partitions: int64(len(c.partitions)), IsTiered: c.settings.IsTiered(), Stored: stored,
 		RetentionMs: c.bounds().RetentionMs, RetentionBytes: c.bounds().RetentionBytes,
 	}
 }
 
-// survey reads some copies of the topic.
-func (c *cluster) survey(topics int) measurement.Logs {
-	var subjects []traffic.Subject
-	for i := range topics {
-		subjects = append(subjects, c.subject(fmt.Sprint("t", i)))
+// readOffsets reads some copies of the topic.
+func (c *cluster) readOffsets(copies int) measurement.Logs {
+	var topics []traffic.Topic
+	for i := range copies {
+		topics = append(topics, c.topic(fmt.Sprint("t", i)))
 	}
 
 	c.searches = map[string]int{}
-	return traffic.Survey(c, subjects)
+	return traffic.ReadOffsets(c, topics)
 }
 
 func (c *cluster) bounds() plan.Bounds {
@@ -110,7 +110,7 @@ func (c *cluster) bounds() plan.Bounds {
 }
 
 func (c *cluster) log() traffic.Log {
-	return traffic.Log{Bounds: c.bounds(), Stored: c.subject("").Stored, Offsets: c.survey(1)["t0"]}
+	return traffic.Log{Bounds: c.bounds(), Stored: c.topic("").Stored, Offsets: c.readOffsets(1)["t0"]}
 }
 
 func keeping(hours int64) topicconfig.Settings {

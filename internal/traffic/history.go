@@ -17,8 +17,8 @@ type history struct {
 	// days are the whole days that the records cover, and hours are the last hours that could be counted. Both begin
 	// with the latest.
 	days, hours []int64
-	// partialDay is the rate of the records before the whole days. dayBefore is the rate of the second day from its first
-	// record on, which is what a working day after a weekend compares with. Both are 0 if there are too few records.
+	// partialDay is the rate of the records before the whole days. dayBefore is the rate of the second day from its
+	// first record on, so that a weekend does not dilute it. Both are 0 if there are too few records.
 	partialDay, dayBefore int64
 }
 

@@ -5,10 +5,10 @@ package traffic
 
 import "github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 
-// Leaders answer questions about the offsets of their partitions, as ListOffsets requests do.
+// Leaders look up the offsets of their partitions, as ListOffsets requests do.
 type Leaders interface {
-	// Ask returns the answers by partition. One that is omitted has found nothing.
-	Ask(Question, []measurement.Partition) map[measurement.Partition]Answer
+	// LookUp returns the results by partition. One that is omitted has found nothing.
+	LookUp(Lookup, []measurement.Partition) map[measurement.Partition]Result
 }
 
 // Position is a place in a log.
@@ -22,21 +22,21 @@ const (
 	LogEnd
 	Newest // the record on the brokers that has the largest timestamp
 	Oldest // the first record that has a timestamp
-	Since  // the first record that is at most [Question.AgeMs] old, or is dated ahead
+	Since  // the first record that is at most [Lookup.AgeMs] old, or is dated ahead
 )
 
-// Question asks for one position in several partitions.
-type Question struct {
+// Lookup asks for one position in several partitions.
+type Lookup struct {
 	Position Position
 	AgeMs    int64
 	// IsTiered is set if the partitions have a remote tier.
 	IsTiered bool
-	// IsOptional is set if the answer only refines a rate, so that slow leaders need not be asked.
+	// IsOptional is set if the result only refines a rate, so that slow leaders need not be asked.
 	IsOptional bool
 }
 
-// Answer is the offset of a position, and the age of the record that a search has found there.
-type Answer struct {
+// Result is the offset of a position, and the age of the record that a search has found there.
+type Result struct {
 	// IsFound is false if there is no such record, or the leader does not know the position.
 	IsFound       bool
 	Offset, AgeMs int64

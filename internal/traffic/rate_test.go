@@ -33,36 +33,36 @@ func TestRates_FromWholeDays(t *testing.T) {
 		"one day":                      {[]int{60}, 6, 60, 60},
 	} {
 		log := (&cluster{partitions: []ages{daily(test.days...)}, settings: keeping(24 * test.keep)}).log()
-		want := traffic.Estimate{Rate: traffic.Rate{Expected: test.expected, High: test.high}, Basis: traffic.Days}
-		if got := log.Rates(log.Bounds.RetentionMs)[0]; got.Basis != want.Basis || got.Rate != want.Rate {
+		want := traffic.Estimate{Rate: traffic.Rate{Expected: test.expected, High: test.high}, Source: traffic.Days}
+		if got := log.Rates(log.Bounds.RetentionMs)[0]; got.Source != want.Source || got.Rate != want.Rate {
 			t.Errorf("%s: %+v", name, got)
 		}
 	}
 }
 
 // The first partition gets 240 records a day, unless the case says otherwise.
-func TestRates_DamageCostsOneRung(t *testing.T) {
+func TestRates_DamageGivesACoarserEstimate(t *testing.T) {
 	t.Parallel()
 	const year = -365 * 24
 	five, nine := daily(240, 240, 240, 240, 240), daily(240, 240, 240, 240, 240, 240, 240, 240, 240)
 	sixHours := five[len(five)-60:]
 	weekend := daily(24, 24, 240, 240, 240, 240, 240)
 
-	failing := func(position traffic.Position, ageMs int64) func(traffic.Question, measurement.Partition) bool {
-		return func(q traffic.Question, id measurement.Partition) bool {
-			return id.ID == 0 && q.Position == position && q.AgeMs == ageMs
+	failing := func(position traffic.Position, ageMs int64) func(traffic.Lookup, measurement.Partition) bool {
+		return func(lookup traffic.Lookup, id measurement.Partition) bool {
+			return id.ID == 0 && lookup.Position == position && lookup.AgeMs == ageMs
 		}
 	}
 	one := func(records ages) []ages { return []ages{records} }
 
-	expect := func(name string, basis traffic.Basis, expected int64, c cluster) {
+	expect := func(name string, source traffic.Source, expected int64, c cluster) {
 		t.Helper()
 		c.settings = c.settings.Over(keeping(6 * 24))
 		log := c.log()
 
 		got := log.Rates(log.Bounds.RetentionMs)[0]
-		if got.Basis != basis || got.Expected < expected*99/100 || got.Expected > expected*101/100 {
-			t.Errorf("%s: %+v, want %d on rung %d", name, got, expected, basis)
+		if got.Source != source || got.Expected < expected*99/100 || got.Expected > expected*101/100 {
+			t.Errorf("%s: %+v, want %d from source %d", name, got, expected, source)
 		}
 	}
 
@@ -73,7 +73,8 @@ func TestRates_DamageCostsOneRung(t *testing.T) {
 	expect("the first record is three days late", traffic.Days, 240,
 		cluster{partitions: one(daily(240).with(4*24, 24)), deleted: 9, settings: keeping(24)})
 	expect("no timestamps", traffic.Unknown, 0, cluster{partitions: one(five), isUndated: true})
-	expect("none in a tiered topic", traffic.Unknown, 0, cluster{partitions: one(five), isUndated: true, settings: tiered})
+	expect("none in a tiered topic", traffic.Unknown, 0,
+		cluster{partitions: one(five), isUndated: true, settings: tiered})
 	expect("none are found after a purge", traffic.Purged, 0,
 		cluster{partitions: one(five), isUndated: true, deleted: 9, settings: keeping(-1)})
 	expect("a record is dated ahead", traffic.Average, 240, cluster{partitions: one(five.with(year, 96))})

@@ -12,7 +12,7 @@ import (
 )
 
 // The replica stores 300 bytes from three days, and gets 100 a day. Times lie half a day after each midnight.
-func TestOutlook_GainsAndLosesWholeSegments(t *testing.T) {
+func TestReplicaForecast_GainsAndLosesWholeSegments(t *testing.T) {
 	t.Parallel()
 	const day, twoDays = "86400000", "172800000"
 	for name, test := range map[string]struct {
@@ -67,11 +67,11 @@ func TestOutlook_GainsAndLosesWholeSegments(t *testing.T) {
 		}
 
 		past := []retention.Period{{Ms: 3 * units.DayMs, Bytes: 300}}
-		outlook := retention.Scenario{Rules: rules}.Outlook(past, test.perDay, test.hold)
+		forecast := retention.Scenario{Rules: rules}.ForecastReplica(past, test.perDay, test.hold)
 
 		var got [4]int64
 		for days := range got {
-			got[days] = outlook.GrowthBy(int64(days)*units.DayMs + 12*units.HourMs)
+			got[days] = forecast.GrowthBy(int64(days)*units.DayMs + 12*units.HourMs)
 		}
 		if got != test.want {
 			t.Errorf("%s: %v, want %v", name, got, test.want)

@@ -21,10 +21,11 @@ type Hold struct {
 	IsTotal bool
 }
 
-// Outlook follows one replica into the future. Unlike [Scenario.Project], it says when the replica has which size.
+// ReplicaForecast follows one replica into the future. Unlike [Scenario.Project], it says when the replica has which
+// size.
 //
 // Positions count bytes from the first that is stored today, and times are milliseconds from now.
-type Outlook struct {
+type ReplicaForecast struct {
 	engine
 	past        []Period // the oldest first
 	pastMs      int64
@@ -36,85 +37,85 @@ type Outlook struct {
 	overdueBytes int64
 }
 
-// Outlook returns the future of a replica that stores what it got in the past periods, the oldest first, and is
+// ForecastReplica returns the future of a replica that stores what it got in the past periods, the oldest first, and is
 // written at a rate from now on.
-func (s Scenario) Outlook(past []Period, bytesPerDay int64, hold Hold) *Outlook {
-	o := &Outlook{engine: newEngineAt(s, true, rate{bytesPerDay, units.DayMs}), past: past, hold: hold}
+func (s Scenario) ForecastReplica(past []Period, bytesPerDay int64, hold Hold) *ReplicaForecast {
+	f := &ReplicaForecast{engine: newEngineAt(s, true, rate{bytesPerDay, units.DayMs}), past: past, hold: hold}
 	for _, period := range past {
-		o.pastMs, o.storedBytes = o.pastMs+period.Ms, o.storedBytes+period.Bytes
+		f.pastMs, f.storedBytes = f.pastMs+period.Ms, f.storedBytes+period.Bytes
 	}
 
-	o.overdueBytes = -o.GrowthBy(0)
-	return o
+	f.overdueBytes = -f.GrowthBy(0)
+	return f
 }
 
 // IsHeld reports whether something keeps retention from deleting for more than a day.
-func (o *Outlook) IsHeld() bool { return o.hold.IsTotal || o.hold.UntilMs > units.DayMs }
+func (f *ReplicaForecast) IsHeld() bool { return f.hold.IsTotal || f.hold.UntilMs > units.DayMs }
 
 // GrowthBy returns how much more the replica stores at a time than now, which can be negative. The times of successive
 // calls must not decrease.
-func (o *Outlook) GrowthBy(ms int64) int64 {
-	o.deleteUpTo(o.expired(ms - o.CheckMs - o.Rules.FileDeleteDelayMs))
-	return o.positionAt(ms) - o.storedBytes - o.start + o.overdueBytes
+func (f *ReplicaForecast) GrowthBy(ms int64) int64 {
+	f.deleteUpTo(f.expired(ms - f.CheckMs - f.Rules.FileDeleteDelayMs))
+	return f.positionAt(ms) - f.storedBytes - f.start + f.overdueBytes
 }
 
 // expired returns the position before which retention allows deleting.
-func (o *Outlook) expired(ms int64) (position int64) {
-	if o.hold.IsTotal {
+func (f *ReplicaForecast) expired(ms int64) (position int64) {
+	if f.hold.IsTotal {
 		return 0
 	}
 
-	age, size := o.Rules.OnBrokers()
+	age, size := f.Rules.OnBrokers()
 	if keptMs, expires := age.Bounded(); expires {
-		position = o.positionAt(ms - min(keptMs, 2*HorizonMs))
-		if o.hold.UntilMs > 0 && ms-o.hold.UntilMs < keptMs {
-			position = min(position, o.hold.Position)
+		position = f.positionAt(ms - min(keptMs, 2*HorizonMs))
+		if f.hold.UntilMs > 0 && ms-f.hold.UntilMs < keptMs {
+			position = min(position, f.hold.Position)
 		}
 	}
-	if keptBytes, isLimited := o.sizeLimit(size).Bounded(); isLimited {
-		position = max(position, o.positionAt(ms)-keptBytes)
+	if keptBytes, isLimited := f.sizeLimit(size).Bounded(); isLimited {
+		position = max(position, f.positionAt(ms)-keptBytes)
 	}
 	return position
 }
 
 // deleteUpTo deletes the segments that end before a position.
-func (o *Outlook) deleteUpTo(position int64) {
+func (f *ReplicaForecast) deleteUpTo(position int64) {
 	// Among that many segments, it no longer matters where each one ends.
 	const many = 16
 
 	for {
-		length := o.segmentEnd() - o.start
+		length := f.segmentEnd() - f.start
 		switch {
-		case length <= 0 || length > position-o.start:
+		case length <= 0 || length > position-f.start:
 			return
-		case length < (position-o.start)/many:
-			o.start = position - length/2
+		case length < (position-f.start)/many:
+			f.start = position - length/2
 			return
 		}
-		o.start += length
+		f.start += length
 	}
 }
 
 // segmentEnd returns the position at which the oldest segment is rolled.
-func (o *Outlook) segmentEnd() int64 {
-	full := saturating.Add(o.start, o.Rules.SegmentBytes)
-	if o.Cleanup.KeepsActiveSegment {
+func (f *ReplicaForecast) segmentEnd() int64 {
+	full := saturating.Add(f.start, f.Rules.SegmentBytes)
+	if f.Cleanup.KeepsActiveSegment {
 		return full
 	}
 
-	old := o.positionAt(o.timeAfter(o.start) + min(o.Rules.SegmentMs, 2*HorizonMs))
-	return min(full, max(old, o.start+1))
+	old := f.positionAt(f.timeAfter(f.start) + min(f.Rules.SegmentMs, 2*HorizonMs))
+	return min(full, max(old, f.start+1))
 }
 
 // positionAt returns the end of the log at a time.
-func (o *Outlook) positionAt(ms int64) int64 {
+func (f *ReplicaForecast) positionAt(ms int64) int64 {
 	if ms >= 0 {
-		return saturating.Add(o.storedBytes, o.bytesWrittenIn(ms))
+		return saturating.Add(f.storedBytes, f.bytesWrittenIn(ms))
 	}
 
 	var position int64
-	left := ms + o.pastMs
-	for _, period := range o.past {
+	left := ms + f.pastMs
+	for _, period := range f.past {
 		if left < period.Ms {
 			return position + saturating.MulDiv(period.Bytes, max(left, 0), max(period.Ms, 1))
 		}
@@ -124,13 +125,13 @@ func (o *Outlook) positionAt(ms int64) int64 {
 }
 
 // timeAfter returns when the byte after a position is written, or a time beyond the horizon if it never is.
-func (o *Outlook) timeAfter(position int64) int64 {
-	ms := -o.pastMs
-	for _, period := range o.past {
+func (f *ReplicaForecast) timeAfter(position int64) int64 {
+	ms := -f.pastMs
+	for _, period := range f.past {
 		if position < period.Bytes {
 			return ms + saturating.MulDiv(period.Ms, position, period.Bytes)
 		}
 		position, ms = position-period.Bytes, ms+period.Ms
 	}
-	return min(o.timeToWrite(position), 2*HorizonMs)
+	return min(f.timeToWrite(position), 2*HorizonMs)
 }

@@ -11,18 +11,18 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// Outlooks returns how each partition develops at its current rate. One that has no rate, or that an application
-// purges, keeps its size and has no outlook.
-func (l Log) Outlooks(rates Estimates) []*retention.Outlook {
-	outlooks := make([]*retention.Outlook, len(rates))
+// Forecasts returns how each partition develops at its current rate. One that has no rate, or that an application
+// purges, keeps its size and has no forecast.
+func (l Log) Forecasts(rates Estimates) []*retention.ReplicaForecast {
+	forecasts := make([]*retention.ReplicaForecast, len(rates))
 	m, stall := l.meter(), l.Stall()
 	histories := l.histories(m)
 	for id, rate := range rates {
-		if rate.Basis != Unknown && rate.Basis != Purged {
-			outlooks[id] = l.Bounds.Outlook(l.past(id, m, histories[id]), rate.Current, l.hold(id, m, stall))
+		if rate.Source != Unknown && rate.Source != Purged {
+			forecasts[id] = l.Bounds.ForecastReplica(l.past(id, m, histories[id]), rate.Current, l.hold(id, m, stall))
 		}
 	}
-	return outlooks
+	return forecasts
 }
 
 // past returns when a partition got what it stores, the oldest period first.

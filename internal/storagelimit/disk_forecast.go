@@ -11,55 +11,55 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// outlookHours are the times at which the future is looked at: each of the first hours, and then in steps of 2%.
-var outlookHours = func() (hours []int64) {
+// forecastHours are the times at which the future is looked at: each of the first hours, and then in steps of 2%.
+var forecastHours = func() (hours []int64) {
 	for hour := int64(1); hour <= retention.HorizonMs/units.HourMs; hour += max(1, hour/50) {
 		hours = append(hours, hour)
 	}
 	return hours
 }()
 
-// course is what becomes of a disk or the budget if all topics keep their current rates.
-type course struct {
+// diskForecast is what becomes of a disk or the budget if all topics keep their current rates.
+type diskForecast struct {
 	on *constraint
-	// growth is relative to today, at each of [outlookHours].
+	// growth is relative to today, at each of [forecastHours].
 	growth []int64
 }
 
 // hoursLeft returns the whole hours until the limit is exceeded, or false if that takes more than a year.
-func (c *course) hoursLeft() (int64, bool) {
-	if c.on.used > c.on.limit {
+func (f *diskForecast) hoursLeft() (int64, bool) {
+	if f.on.used > f.on.limit {
 		return 0, true
 	}
 
-	for i, bytes := range c.growth {
-		if bytes > c.on.limit-c.on.used {
-			return outlookHours[i], true
+	for i, bytes := range f.growth {
+		if bytes > f.on.limit-f.on.used {
+			return forecastHours[i], true
 		}
 	}
 	return 0, false
 }
 
-// courses follows every replica for a year. A compacted or hidden topic keeps its size.
-func (l *Ledger) courses() []*course {
-	var all []*course
-	byConstraint := map[*constraint]*course{}
+// diskForecasts follows every replica for a year. A compacted or hidden topic keeps its size.
+func (l *Ledger) diskForecasts() []*diskForecast {
+	var all []*diskForecast
+	byConstraint := map[*constraint]*diskForecast{}
 	for _, on := range l.storage {
 		if !on.isHidden {
-			byConstraint[on] = &course{on, make([]int64, len(outlookHours))}
+			byConstraint[on] = &diskForecast{on, make([]int64, len(forecastHours))}
 			all = append(all, byConstraint[on])
 		}
 	}
 
-	growth := make([]int64, len(outlookHours))
+	growth := make([]int64, len(forecastHours))
 	l.eachPartition(func(p livePartition) {
-		for i, hour := range outlookHours {
+		for i, hour := range forecastHours {
 			growth[i] = p.growthBy(hour)
 		}
 		for _, on := range p.places {
-			if c := byConstraint[on]; c != nil {
+			if f := byConstraint[on]; f != nil {
 				for i, bytes := range growth {
-					c.growth[i] += bytes
+					f.growth[i] += bytes
 				}
 			}
 		}
@@ -67,12 +67,12 @@ func (l *Ledger) courses() []*course {
 	return all
 }
 
-// livePartition is a partition that has an outlook.
+// livePartition is a partition that has a forecast.
 type livePartition struct {
-	topic   *topic
-	id      int32
-	rate    traffic.Estimate
-	outlook *retention.Outlook
+	topic    *topic
+	id       int32
+	rate     traffic.Estimate
+	forecast *retention.ReplicaForecast
 	// places has a constraint once for each replica that it counts.
 	places []*constraint
 }
@@ -81,7 +81,7 @@ type livePartition struct {
 // the next load replaces what expires.
 func (p livePartition) growthBy(hours int64) int64 {
 	const most = 1 << 46 // 64 TiB
-	growth := min(p.outlook.GrowthBy(hours*units.HourMs), most)
+	growth := min(p.forecast.GrowthBy(hours*units.HourMs), most)
 	if p.rate.IsBetweenLoads() {
 		return max(growth, 0)
 	}
@@ -92,9 +92,9 @@ func (l *Ledger) eachPartition(visit func(livePartition)) {
 	for _, b := range l.bookings {
 		t := b.topic
 		rates := t.Rates(t.Bounds.RetentionMs)
-		for id, outlook := range t.Outlooks(rates) {
-			if outlook != nil && id < len(t.state.Assignments) {
-				visit(livePartition{t, int32(id), rates[id], outlook, l.placesOf(t, int32(id))})
+		for id, forecast := range t.Forecasts(rates) {
+			if forecast != nil && id < len(t.state.Assignments) {
+				visit(livePartition{t, int32(id), rates[id], forecast, l.placesOf(t, int32(id))})
 			}
 		}
 	}
@@ -115,7 +115,7 @@ func (l *Ledger) placesOf(t *topic, id int32) (places []*constraint) {
 // lastingGrowth is what a replica adds until it has settled at its current rate, or within a year. It omits the
 // segment that fills and is deleted again.
 func (p livePartition) lastingGrowth() int64 {
-	if p.outlook.IsHeld() {
+	if p.forecast.IsHeld() {
 		return saturating.MulDiv(p.rate.Current, retention.HorizonMs, units.DayMs)
 	}
 

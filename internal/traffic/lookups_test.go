@@ -12,7 +12,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
-func TestSurvey_CountsTheDaysOfFewPartitions(t *testing.T) {
+func TestReadOffsets_CountsTheDaysOfFewPartitions(t *testing.T) {
 	t.Parallel()
 	records := daily(slices.Repeat([]int{24}, 9)...)
 	localDay := topicconfig.Settings{"local.retention.ms": "86400000"}.Over(tiered)
@@ -28,7 +28,7 @@ func TestSurvey_CountsTheDaysOfFewPartitions(t *testing.T) {
 		"a full local tier": {topicconfig.Settings{"local.retention.bytes": "9"}.Over(localDay), 4000 + 6*100},
 	} {
 		c := &cluster{partitions: slices.Repeat([]ages{records}, 10), settings: test.settings}
-		c.survey(400)
+		c.readOffsets(400)
 
 		var searches int
 		for _, count := range c.searches {
@@ -40,7 +40,7 @@ func TestSurvey_CountsTheDaysOfFewPartitions(t *testing.T) {
 	}
 }
 
-func TestSurvey_AsksNothingThatItKnows(t *testing.T) {
+func TestReadOffsets_AsksNothingThatItKnows(t *testing.T) {
 	t.Parallel()
 	for name, test := range map[string]struct {
 		cluster  cluster
@@ -51,25 +51,25 @@ func TestSurvey_AsksNothingThatItKnows(t *testing.T) {
 		"idle":            {cluster{partitions: []ages{{900, 800}}}, 2},
 		"idle and tiered": {cluster{partitions: []ages{{900, 800}}, settings: tiered}, 0},
 	} {
-		if test.cluster.survey(1); test.cluster.searches["t0"] != test.searches {
+		if test.cluster.readOffsets(1); test.cluster.searches["t0"] != test.searches {
 			t.Errorf("%s: %d searches, want %d", name, test.cluster.searches["t0"], test.searches)
 		}
 	}
 }
 
 // A topic that looked empty could be deleted without a warning.
-func TestOffsetsSince_AreMissingIfAnyAnswerIs(t *testing.T) {
+func TestOffsetsSince_AreMissingIfAnyResultIs(t *testing.T) {
 	t.Parallel()
 	for _, position := range []traffic.Position{traffic.LogStart, traffic.LocalStart, traffic.LogEnd, traffic.Since} {
 		c := &cluster{partitions: []ages{daily(5, 5), daily(5, 5)}, settings: tiered, searches: map[string]int{}}
-		if got := traffic.OffsetsSince(c, c.subject("t"), day); len(got) != 2 || got[1].Recent != 5 {
+		if got := traffic.OffsetsSince(c, c.topic("t"), day); len(got) != 2 || got[1].Recent != 5 {
 			t.Fatalf("%+v", got)
 		}
 
-		c.fails = func(q traffic.Question, id measurement.Partition) bool {
-			return q.Position == position && id.ID == 1
+		c.fails = func(lookup traffic.Lookup, id measurement.Partition) bool {
+			return lookup.Position == position && id.ID == 1
 		}
-		if got := traffic.OffsetsSince(c, c.subject("t"), day); got != nil {
+		if got := traffic.OffsetsSince(c, c.topic("t"), day); got != nil {
 			t.Errorf("position %d failed, but the offsets are %+v", position, got)
 		}
 	}
