@@ -139,9 +139,16 @@ func (o *offsetReader) readDays(partitions []*partitionResults) {
 	}
 }
 
-// readHours finds where each of the last hours begins, the earliest first. Tiered partitions are only searched if they
-// are in the sample, and if that opens no remote segment. Their newest record may still show that an hour is empty.
+// readHours finds where each of the last hours begins, the earliest first.
+//
+// A tiered partition is only searched if it is in the sample, if those hours are still on the brokers, and if its last
+// day stands out. Before Kafka 4.0, a search opens the remote copy even of a local segment. In the other tiered
+// partitions, the newest record may still show that an hour is empty.
 func (o *offsetReader) readHours(sample []*partitionResults) {
+	if o.isTiered {
+		sample = where(sample, (*partitionResults).isLastDayUnusual)
+	}
+
 	for hours := int64(sustainedHours); hours > 0; hours-- {
 		lookup := Lookup{Position: Since, AgeMs: hours * units.HourMs, IsOptional: hours > 1 || o.isTiered}
 		partitions := where(o.all, func(r *partitionResults) bool {

@@ -14,20 +14,23 @@ import (
 
 func TestReadOffsets_CountsTheDaysOfFewPartitions(t *testing.T) {
 	t.Parallel()
-	records := daily(slices.Repeat([]int{24}, 9)...)
+	steady, risen := daily(slices.Repeat([]int{24}, 9)...), daily(33, 24, 24, 24, 24, 24, 24, 24)
 	localDay := topicconfig.Settings{"local.retention.ms": "86400000"}.Over(tiered)
+	localSize := topicconfig.Settings{"local.retention.bytes": "9"}.Over(localDay)
 	for name, test := range map[string]struct {
 		settings topicconfig.Settings
+		records  ages
 		searches int
 	}{
 		// The oldest record, the week and the last three hours of each partition, and six days of some.
-		"local":  {nil, 5*4000 + 6*3000},
-		"tiered": {tiered, 4000 + 6*100},
-		// The last hours of a tiered partition are only searched if they are on the brokers.
-		"a local day":       {localDay, 4000 + 9*100},
-		"a full local tier": {topicconfig.Settings{"local.retention.bytes": "9"}.Over(localDay), 4000 + 6*100},
+		"local":  {nil, steady, 5*4000 + 6*3000},
+		"tiered": {localDay, steady, 4000 + 6*100},
+		// The last hours of a tiered partition are only searched after a rise, and if they are on the brokers.
+		"a rise":                  {localDay, risen, 4000 + 9*100},
+		"a short local retention": {tiered, risen, 4000 + 6*100},
+		"a full local tier":       {localSize, risen, 4000 + 6*100},
 	} {
-		c := &cluster{partitions: slices.Repeat([]ages{records}, 10), settings: test.settings}
+		c := &cluster{partitions: slices.Repeat([]ages{test.records}, 10), settings: test.settings}
 		c.readOffsets(400)
 
 		var searches int

@@ -143,7 +143,7 @@ func TestRates_CurrentOneFollowsARise(t *testing.T) {
 		"a new topic":           {sixHours, 240},
 		"a load that has ended": {sixHours[:40], 0},
 		"a load of two hours":   {sixHours[40:], 0},
-		"tenfold for two hours": {slices.Concat(week[:166], sixHours[40:]), 24},
+		"tenfold for two hours": {slices.Concat(week[:166], sixHours[40:]), 22 + 20},
 		"tenfold for three":     {slices.Concat(week[:165], sixHours[30:]), 240},
 		"in a log of one day":   {slices.Concat(week[144:162], sixHours), 240},
 	} {

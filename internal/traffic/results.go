@@ -91,6 +91,14 @@ func (r *partitionResults) offsets() measurement.Offsets {
 	return p
 }
 
+// isLastDayUnusual reports whether the last day has a quarter more records than the median of the earlier days, or has
+// none to compare with. Three hours of a flood are enough for that.
+func (r *partitionResults) isLastDayUnusual() bool {
+	p := r.offsets()
+	days := p.Days[:min(len(p.Days), int(max(p.RecentAgeMs, 0)/units.DayMs))]
+	return len(days) < 2 || days[0] > saturating.MulDiv(median(days[1:]), 5, 4)
+}
+
 // oldestPlausible returns the oldest record, but skips a few expired ones that are dated over a day before the rest.
 // An event that arrived late would otherwise make all the days since its timestamp look quiet.
 func (r *partitionResults) oldestPlausible() Result {
