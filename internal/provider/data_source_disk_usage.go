@@ -77,11 +77,12 @@ func withUsage(attributes map[string]schema.Attribute) map[string]schema.Attribu
 			"`Describe` permission on the cluster.",
 		"remote_bytes": "Estimated current size in the remote tier, in bytes. Before Kafka 3.9, this " +
 			"excludes data that is also on the brokers.",
-		"throughput_bytes_per_second": "Write rate, averaged over the last seven days. 0 if retention has deleted " +
-			"all records. This attribute, `remote_bytes` and `settles_at_bytes` are null if the topic is compacted, " +
-			"or if a partition has no leader or begins with a record that is dated ahead.",
-		"settles_at_bytes": "The average `disk_bytes` in the steady state, if the write rate stays the " +
-			"same. If retention has stopped deleting, the size in a year. Null if retention is unlimited.",
+		"throughput_bytes_per_second": "Write rate, averaged over the last seven days. The rate is 0 if retention " +
+			"has deleted all records, or if the records have no timestamps. This attribute, `remote_bytes` and " +
+			"`settles_at_bytes` are null if the topic is compacted, if a partition has no leader, or if a " +
+			"partition's first record is dated in the future.",
+		"settles_at_bytes": "The average size that `disk_bytes` reaches if the write rate stays the same. If " +
+			"retention has stopped deleting, this is the size in a year. Null if retention is unlimited.",
 	} {
 		attributes[name] = schema.Int64Attribute{Computed: true, MarkdownDescription: description}
 	}
@@ -91,44 +92,46 @@ func withUsage(attributes map[string]schema.Attribute) map[string]schema.Attribu
 
 func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, resp *datasource.SchemaResponse) {
 	resp.Schema = schema.Schema{
-		MarkdownDescription: "Reads disk usage by broker and by topic. Requires `Describe` permission on the cluster.",
+		MarkdownDescription: "Reads disk usage by broker and by topic, and projects when a disk will reach its " +
+			"limit. Requires `Describe` permission on the cluster.",
 		Attributes: map[string]schema.Attribute{
 			"wait_for": tfvalue.WaitForAttribute(),
 			"problems": schema.ListAttribute{
 				Computed: true, ElementType: types.StringType,
-				MarkdownDescription: "One sentence for each cause that takes a log directory or the budget above its " +
-					"limit, for topics that have stopped deleting, and for whatever cannot be checked. Empty if " +
-					"everything was checked and is healthy.",
+				MarkdownDescription: "What needs attention: disks or a budget that are going to exceed their limit, " +
+					"topics in which retention has stopped deleting, and anything that cannot be checked. Each " +
+					"entry explains one cause. The list is empty if the cluster is healthy.",
 			},
 			"hours_until_limit": schema.Int64Attribute{
 				Computed: true,
-				MarkdownDescription: "Whole hours until the first log directory, or the budget, exceeds its limit at " +
-					"the current rates. 0 if one already does. Null if none does within a year, or if no size is " +
-					"known.",
+				MarkdownDescription: "Hours until the first disk (log directory), or the budget, exceeds its limit " +
+					"at the current write rates. The value is 0 if a limit is already exceeded. Null if no limit is " +
+					"reached within a year, or if neither a disk size nor a budget is known.",
 			},
 			"brokers": schema.ListNestedAttribute{
 				Computed: true,
-				MarkdownDescription: "The brokers, sorted by ID. Their sizes are null if they do not respond or are " +
-					"older than Kafka 3.3.",
+				MarkdownDescription: "The brokers, sorted by ID. A broker's sizes are null if it does not respond or " +
+					"is older than Kafka 3.3.",
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
 					"id": schema.Int64Attribute{Computed: true, MarkdownDescription: "The broker ID."},
 					"capacity_bytes": schema.Int64Attribute{
-						Computed: true, MarkdownDescription: "Total size of the broker's disks.",
+						Computed: true, MarkdownDescription: "Total size of the broker's disks, in bytes.",
 					},
 					"used_bytes": schema.Int64Attribute{
-						Computed: true, MarkdownDescription: "Used space, including non-Kafka files.",
+						Computed: true, MarkdownDescription: "Used space in bytes, including files that are not Kafka's.",
 					},
 					"used_percent": schema.NumberAttribute{
-						Computed: true, MarkdownDescription: "Used percentage, truncated to two decimals.",
+						Computed: true, MarkdownDescription: "Used space in percent, rounded down to two decimals.",
 					},
 					"expected_bytes": schema.Int64Attribute{
-						Computed: true, MarkdownDescription: "Used space once every topic has settled at its " +
-							"measured write rate, within a year. Reservations and declared rates are not included.",
+						Computed: true, MarkdownDescription: "The space that is used once every topic has filled " +
+							"its retention at its measured write rate, looking at most a year ahead. Reservations " +
+							"and declared rates are not included.",
 					},
 					"worst_case_bytes": schema.Int64Attribute{
 						Computed: true, MarkdownDescription: "Like `expected_bytes`, but with every replica at its " +
-							"peak, just before a segment is deleted. Unlike a plan's worst case, it assumes no " +
-							"higher rate.",
+							"peak, just before Kafka deletes a segment. Unlike the worst case of a plan, this " +
+							"number assumes the usual write rates.",
 					},
 				}},
 			},

@@ -124,7 +124,7 @@ func TestRealNightlyCheck_SaysWhatIsNotTopics(t *testing.T) {
 	c.write(innocent(1.1))
 
 	_, problems := nightly(w)
-	problems.Contains(t, "168.0 MiB are not topics.")
+	problems.Contains(t, "Files other than topics use 168.0 MiB.")
 	w.ExpectError(weekOf(1), titleLimit, "168.0 MiB are not topics")
 }
 

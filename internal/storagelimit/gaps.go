@@ -102,7 +102,7 @@ func OfflineGaps(disks measurement.Disks) []Gap {
 		Kind: OfflineDirs, Title: titleOffline,
 		What: fmt.Sprintf("Log directory %q of broker %d%s is offline, so its size and data are not counted.",
 			first.Path, first.Broker, andMore(len(disks.Offline)-1)),
-		Fix: "It may be full: free or replace the volume, and restart the broker.",
+		Fix: "The volume may be full. Free space on it or replace it, and restart the broker.",
 	}}
 }
 
@@ -112,7 +112,7 @@ func unresponsive(disks measurement.Disks) []Gap {
 	}
 	return []Gap{{
 		Kind: UnresponsiveBrokers, Title: titleUnresponsive,
-		What: fmt.Sprintf("The disks of %s are not checked, because there is no response.",
+		What: fmt.Sprintf("The disks of %s are not checked, because the provider got no response.",
 			nameBrokers(disks.Unresponsive)),
 		Fix: "Plan again when all brokers are back.",
 	}}
@@ -218,7 +218,7 @@ func UnreadGap(topic string, others int, cause error) Gap {
 		Kind: UnmeasuredTopics, Title: titleUnmeasured,
 		What: fmt.Sprintf("The growth of topic %q%s is unknown, because reading offsets failed: %s",
 			topic, andMore(others), problem.Sentence(cause)),
-		Fix: "Check the brokers' logs. If they are only slow, raise request_timeout.",
+		Fix: "Check the brokers' logs. If the brokers are only slow, raise request_timeout.",
 	}
 }
 
@@ -238,7 +238,7 @@ func (l *Ledger) hidden(gap Gap, prefix string, matches func(name string) bool) 
 	if gap.Kind == HiddenOthers {
 		which += " outside topic_prefix"
 	}
-	gap.What = fmt.Sprintf("The provider cannot describe %s, so only the current size of %s is counted.",
+	gap.What = fmt.Sprintf("The provider cannot describe %s, so it counts the %s stored there, but no growth.",
 		which, readable(bytes))
 	gap.Fix = l.cluster.Principal.Grant(prefix+"*", "Describe", "DescribeConfigs")
 	return []Gap{gap}

@@ -229,7 +229,7 @@ func (a *alarm) describeCauses() string {
 		text += " Growing fastest: " + describeShares(growers, (*share).describeRate) + "."
 	}
 	if a.on.hasManyOtherFiles() {
-		text += fmt.Sprintf(" %s are not topics.", readable(a.on.otherFiles()))
+		text += fmt.Sprintf(" Files other than topics use %s.", readable(a.on.otherFiles()))
 	}
 	return text
 }

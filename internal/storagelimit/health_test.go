@@ -66,7 +66,8 @@ func TestHealth_SaysWhenAndWho(t *testing.T) {
 		},
 		"other files": {
 			newFixture(3, 200*mib).idle("a", kept(-1), 8*mib).resize(1, 200*mib, 168*mib), measured, 0,
-			`Broker 1 is at 88%, above its limit of 85%. Largest: "a" 8.0 MiB. 168.0 MiB are not topics.`,
+			`Broker 1 is at 88%, above its limit of 85%. Largest: "a" 8.0 MiB. Files other than topics use ` +
+				`168.0 MiB.`,
 		},
 		"one of two log directories": {
 			newFixture(1, 100*mib, 100*mib).written("a", topic(1, 1, 13*day, unlimited), steady(10)...), measured, 37,
