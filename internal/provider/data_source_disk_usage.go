@@ -118,7 +118,8 @@ func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaReque
 						Computed: true, MarkdownDescription: "Total size of the broker's disks, in bytes.",
 					},
 					"used_bytes": schema.Int64Attribute{
-						Computed: true, MarkdownDescription: "Used space in bytes, including files that are not Kafka's.",
+						Computed:            true,
+						MarkdownDescription: "Used space in bytes, including files that are not Kafka's.",
 					},
 					"used_percent": schema.NumberAttribute{
 						Computed: true, MarkdownDescription: "Used space in percent, rounded down to two decimals.",
