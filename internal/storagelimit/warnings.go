@@ -130,18 +130,18 @@ func warnUnknownGrowth(l *Ledger, b *booking) []problem.Problem {
 
 // whyUnmeasured explains why a topic's rate is unknown, and how to declare it.
 func whyUnmeasured(t *topic) string {
-	reason := "It has no records from which its rate could be measured."
+	reason := "The topic has no records from which its rate could be measured."
 	switch {
 	case !t.exists:
-		reason = "It is new, so its rate is unknown."
+		reason = "The write rate of a new topic is unknown."
 	case t.Bounds.Compacts:
 		reason = "The rate of a compacted topic cannot be measured."
 	case errors.Is(t.Failure(), traffic.ErrFutureTimestamp):
-		reason = "Its first record is dated in the future, so its rate cannot be measured."
+		reason = "The topic's first record is dated in the future, so its rate cannot be measured."
 	case t.IsUndated():
-		reason = "Its records cannot be found by timestamp, so its rate cannot be measured."
+		reason = "The topic's records cannot be found by timestamp, so its rate cannot be measured."
 	case t.Failure() != nil:
-		reason = "Its offsets cannot be read."
+		reason = "The topic's offsets cannot be read."
 	}
 	return reason + " Set its " + topicconfig.Throughput + "."
 }
