@@ -96,12 +96,9 @@ func (h *history) lastHours() []int64 {
 // sustained is the rate that each of the last hours has reached. A load that is shorter does not raise it.
 func (h *history) sustained() int64 { return slices.Min(h.lastHours()) }
 
-// continues reports whether the last hours still show a daily rate, allowing for the time of day.
-func (h *history) continues(rate int64) bool { return slices.Max(h.lastHours()) >= rate/dailySwing }
-
 // isFirstDayALoad reports whether a log began a day ago with traffic that has not come again at the same hour.
 func (h *history) isFirstDayALoad() bool {
-	return h.spanMs < units.DayMs+sustainedHours*units.HourMs && !h.continues(h.average)
+	return h.spanMs < units.DayMs+sustainedHours*units.HourMs && slices.Max(h.lastHours()) < h.average/dailySwing
 }
 
 // Traffic has risen if it exceeds risePercent of what is usual. An ordinary hour can differ from its day by a factor of
@@ -129,16 +126,12 @@ func (h *history) expected(keepsAWeek bool) int64 {
 	return rate
 }
 
-// repeated is the rate that both of the last two days have reached. A single load can lie across their boundary, so the
-// last hours or a third day must confirm it.
+// repeated is the rate that both of the last two days have reached.
 func (h *history) repeated() int64 {
 	if len(h.days) < 2 {
 		return 0
 	}
-	if rate := min(h.days[0], h.days[1]); h.continues(rate) {
-		return rate
-	}
-	return slices.Min(h.days[:min(3, len(h.days))])
+	return min(h.days[0], h.days[1])
 }
 
 // current raises the expected rate by a recent rise, as far as the last hours or the day before confirm it.
@@ -151,7 +144,7 @@ func (h *history) current(expected int64) int64 {
 	case sustained >= h.days[0]/nightlyLull:
 		return max(expected, h.days[0])
 	default:
-		return max(expected, sustained, min(h.days[0], h.days[1]))
+		return max(expected, sustained, h.repeated())
 	}
 }
 
