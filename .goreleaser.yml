@@ -1,4 +1,5 @@
-# Builds a release in the format that the Terraform Registry expects. internal/release_test.go checks the file names.
+# Builds a release in the format that the Terraform Registry expects
+# (https://developer.hashicorp.com/terraform/registry/providers/publishing).
 version: 2
 project_name: terraform-provider-kafkastorage
 

@@ -8,8 +8,15 @@ on:
 permissions: {}
 
 jobs:
+  tests:
+    name: Tests
+    uses: ./.github/workflows/test.yml
+    permissions:
+      contents: read
+
   release:
     name: Build, sign and publish
+    needs: tests
     runs-on: ubuntu-latest
     timeout-minutes: 60
     permissions:
@@ -21,7 +28,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: go.mod
+          go-version: 1.26.x
+          check-latest: true
           cache: false
       - name: Import the signing key
         id: gpg

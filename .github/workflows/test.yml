@@ -5,6 +5,7 @@ on:
   push:
     branches:
       - main
+  workflow_call: # from the release
 
 permissions:
   contents: read
@@ -13,6 +14,7 @@ concurrency:
   group: ${{ github.workflow }}-${{ github.ref }}
   cancel-in-progress: true
 
+# With go-version-file, setup-go would install the oldest Go that go.mod allows, without its security fixes.
 jobs:
   all:
     name: Lint, generate and test
@@ -24,7 +26,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: go.mod
+          go-version: 1.26.x
+          check-latest: true
           cache-dependency-path: |
             go.sum
             internal/tools/go.sum
@@ -44,7 +47,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: go.mod
+          go-version: 1.26.x
+          check-latest: true
       - run: make test-${{ matrix.version }}
 
   release:
@@ -58,7 +62,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: go.mod
+          go-version: 1.26.x
+          check-latest: true
       - run: go vet ./...
         env:
           GOARCH: '386' # catches code that assumes a 64-bit int

@@ -15,13 +15,16 @@ jobs:
       KAFKASTORAGE_SASL_PASSWORD: ${{ secrets.KAFKA_PASSWORD }}
     steps:
       - uses: actions/checkout@v7
+      # The lock file's checksum only matches a build from the same source, with the same Go version.
       - uses: actions/checkout@v7
         with:
           repository: kafkastorage/terraform-provider-kafkastorage
+          ref: v0.1.0 # or a full commit hash
           path: .provider
       - uses: actions/setup-go@v7
         with:
-          go-version-file: .provider/go.mod
+          go-version: 1.26.8
+          cache-dependency-path: .provider/go.sum # caches the modules and the build
       - uses: hashicorp/setup-terraform@v4
       - run: make -C .provider install
       - run: terraform init -input=false
