@@ -18,7 +18,7 @@ BINARY = terraform-provider-kafkastorage_v$(VERSION)$(shell go env GOEXE)
 
 # The same source and Go version give the same binary, so the checksum in a lock file is valid on other machines.
 # These settings are part of Go's cache key, so the other targets use them too, and compile nothing a second time.
-SHARE_BUILD := build install mirror demo sandbox bench test test-slow test-quick
+SHARE_BUILD := build install mirror demo sandbox bench fmt lint generate test testacc test-slow test-quick test-versions
 $(SHARE_BUILD): export CGO_ENABLED := 0
 $(SHARE_BUILD): export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 install mirror: flags := -buildvcs=false -ldflags '-s -w -X main.version=$(VERSION)'
@@ -47,6 +47,9 @@ fmt:
 # golangci-lint runs go vet and gofumpt too. actionlint is not among the tools because it needs an older YAML module.
 lint:
 	$(TOOL) golangci-lint run
+	GOOS=darwin go vet -tags real ./...
+	GOOS=windows go vet -tags real ./...
+	go vet .ci/report.go
 	go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 -shellcheck= -pyflakes= \
 		.github/workflows/*.yml examples/workflows/*.yml examples/fleet/.github/workflows/*.yml
 
@@ -61,21 +64,20 @@ messages:
 	UPDATE_MESSAGES=1 go test -count=1 -run '^TestMessages' ./internal/...
 
 test:
-	@.ci/terraform any .ci/test fast
+	@.ci/terraform any .ci/test short
 
-test-slow:
-	@.ci/terraform any .ci/test slow
+testacc test-slow:
+	@.ci/terraform any .ci/test all
 
 test-quick:
-	@.ci/terraform any .ci/test -tags= -skip '_Slow$$' ./internal/provider ./...
+	@.ci/terraform any .ci/test -tags= -short ./internal/provider ./...
 
-# GOFLAGS also puts the race detector into the provider that the tests build for Terraform.
+# These packages share state between goroutines, or are called by those that do. GOFLAGS also puts the race detector
+# into the provider that the tests build for Terraform.
 test-race: export GOFLAGS := $(shell go env GOFLAGS) -race
 test-race: export GORACE := halt_on_error=1 atexit_sleep_ms=0
-test-race: tests := Server|Requests|TopicList|StorageLimit_(Rejects|Counts)|Access_(Grants|Moves|Reports)|Validation|Accounts_Lifecycle
 test-race:
-	@.ci/test -tags= ./internal/kafka/...
-	@.ci/terraform any .ci/test -tags= -run '^Test($(tests))' ./internal/provider ./internal/accounts
+	@.ci/terraform any .ci/test -tags= -short $(addprefix ./internal/,provider accounts kafka/... server report problem)
 
 # Runs the tests that depend on a version: on the oldest and newest Terraform, on OpenTofu, and on older Kafka.
 test-versions: test-oldest test-newest test-tofu test-tofu-1.11 test-kafka-2.2.1 test-kafka-2.4.1 test-kafka-3.6.2
@@ -104,4 +106,4 @@ bench:
 	@.ci/terraform any go run ./internal/cmd/bench $(ARGS)
 
 .PHONY: default build install mirror uninstall fmt lint generate figures messages demo sandbox bench
-.PHONY: test test-slow test-quick test-race test-versions test-oldest test-newest test-tofu test-tofu-1.11
+.PHONY: test testacc test-slow test-quick test-race test-versions test-oldest test-newest test-tofu test-tofu-1.11

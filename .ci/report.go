@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: MPL-2.0
 
 // Command report reads `go test -json` and prints the packages' results, the output of failed tests, and why tests were
-// skipped. With CI=true a skip is a failure, unless the test needs a newer Terraform.
+// skipped. With CI=true a skip is a failure, unless -short causes it or the test needs a newer Terraform.
 package main
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -14,8 +15,12 @@ import (
 	"strings"
 )
 
-// versionSkip is part of the reason given by tfversion.SkipBelow and tftest.SkipBelow.
-const versionSkip = "is below minimum version"
+const (
+	// versionSkip is part of the reason given by tfversion.SkipBelow and tftest.SkipBelow.
+	versionSkip = "is below minimum version"
+	// shortSkip is part of the reason given by testenv.SkipShort.
+	shortSkip = "too slow for -short"
+)
 
 type event struct{ Action, Package, Test, Output string }
 
@@ -65,10 +70,40 @@ func main() {
 	}
 	code := 0
 	for _, reason := range slices.Sorted(maps.Keys(skipped)) {
+		if strings.Contains(reason, shortSkip) {
+			fmt.Printf("skipped: %s: %d tests\n", reason, len(skipped[reason]))
+			if err := recordSkipped(skipped[reason]); err != nil {
+				fmt.Println(err)
+				code = 1
+			}
+			continue
+		}
+
 		fmt.Printf("skipped: %s: %s\n", reason, strings.Join(skipped[reason], ", "))
 		if os.Getenv("CI") == "true" && !strings.Contains(reason, versionSkip) {
 			code = 1
 		}
 	}
 	os.Exit(code)
+}
+
+// recordSkipped appends the names of the test functions to the file that SKIPPED_TESTS names, if it is set.
+func recordSkipped(tests []string) error {
+	path := os.Getenv("SKIPPED_TESTS")
+	if path == "" {
+		return nil
+	}
+
+	var names strings.Builder
+	for _, test := range tests {
+		function, _, _ := strings.Cut(test, "/")
+		fmt.Fprintln(&names, function)
+	}
+
+	file, err := os.OpenFile(path, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
+	if err != nil {
+		return err
+	}
+	_, err = file.WriteString(names.String())
+	return errors.Join(err, file.Close())
 }

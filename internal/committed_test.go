@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // forbidden matches machine-specific paths and package registry hosts, which belong in each user's tool configuration.
@@ -19,6 +21,10 @@ var forbidden = regexp.MustCompile(`(^|[^\w./-])/(w[o]rk|r[o]ot|h[o]me|U[s]ers)(
 
 func TestRepository_HasNoLocalPathsOrRegistryHosts(t *testing.T) {
 	t.Parallel()
+	if _, err := os.Stat("../.git"); err != nil {
+		t.Skip("this test checks what is committed, so it needs a clone instead of a source archive")
+	}
+	testenv.RequireTools(t, "git")
 
 	names := strings.Fields(run(t, "git", "ls-files", "--cached", "--others", "--exclude-standard"))
 	if len(names) < 10 {

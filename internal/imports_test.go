@@ -18,7 +18,7 @@ const module = "github.com/kafkastorage/terraform-provider-kafkastorage"
 var layers = []string{
 	"saturating", "units", "problem", "topicconfig", "reservation", "placement", "measurement", "retention", "platform",
 	"access", "plan", "traffic", "storagelimit", "report", "kafka/conn", "kafka", "tfvalue", "functions",
-	"providerconfig", "server", "tfrun", "accounts", "provider", "kafkatest", "tftest", "cmd",
+	"providerconfig", "server", "tfrun", "accounts", "provider", "testenv", "kafkatest", "tftest", "cmd",
 }
 
 // pure packages are deterministic: they use no Kafka client, Terraform, clock or I/O.
@@ -107,7 +107,7 @@ func importViolation(from, imported string, test bool) string {
 		}
 	}
 
-	isTestSupport := to >= 0 && (strings.HasSuffix(layers[to], "test") || layers[to] == "platform")
+	isTestSupport := to >= 0 && slices.Contains([]string{"testenv", "kafkatest", "tftest", "platform"}, layers[to])
 	if isExempt := test && isTestSupport; at >= 0 && to > at && !isExempt {
 		return "it belongs to a higher layer"
 	}

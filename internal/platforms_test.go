@@ -9,31 +9,29 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // A question such as "is it not Event Streams?" gives every new service Kafka's behavior without anyone deciding so.
 func TestPlatforms_AreNeverCompared(t *testing.T) {
 	t.Parallel()
-	for _, file := range strings.Fields(run(t, "git", "ls-files", "*.go")) {
-		isExempt := strings.HasPrefix(file, "internal/platform/") || strings.HasSuffix(file, "_test.go") ||
-			strings.HasPrefix(file, "internal/kafkatest/")
-		if isExempt {
+	sources, err := testenv.Sources(t.Context())
+	if err != nil || len(sources) == 0 {
+		t.Fatalf("found %d files: %v", len(sources), err)
+	}
+
+	for file, source := range sources {
+		if strings.HasPrefix(file, "internal/platform/") || strings.HasPrefix(file, "internal/kafkatest/") {
 			continue
 		}
 
-		source, err := os.ReadFile(filepath.Join("..", file))
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, found := range platformComparisons(t, string(source)) {
+		for _, found := range platformComparisons(t, source) {
 			t.Errorf("%s has %s: add a field to platform.Platform instead", file, found)
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -20,6 +19,8 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // RealOptions describe a real cluster.
@@ -90,14 +91,8 @@ type Real struct {
 // RequireReal skips the test if Java or Maven is missing, or fails it if CI=true.
 func RequireReal(tb testing.TB) {
 	tb.Helper()
-	for _, program := range []string{"java", "javac", "mvn"} {
-		if _, err := exec.LookPath(program); err != nil {
-			if os.Getenv("CI") == "true" {
-				tb.Fatal(err)
-			}
-			tb.Skip("a real Kafka needs a JDK 17+ and Maven (Debian: apt-get install default-jdk-headless maven)")
-		}
-	}
+	testenv.Require(tb, "a real Kafka needs a JDK 17+ and Maven (Debian: apt-get install default-jdk-headless maven)",
+		"java", "javac", "mvn")
 }
 
 // StartReal starts a cluster for one test.

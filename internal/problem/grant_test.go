@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 func TestGrant_MatchesAuthorizationSystem(t *testing.T) {
@@ -53,6 +54,7 @@ func TestGrant_MatchesAuthorizationSystem(t *testing.T) {
 // The shell is the oracle: the command must reach the tool with the user's text as single arguments.
 func TestGrant_QuotesForTheShell(t *testing.T) {
 	t.Parallel()
+	testenv.RequireTools(t, "sh")
 	for _, text := range []string{"a'; echo hello; '", "$(echo a) `echo b`", `a "b" \`, "a\nb", "~a?"} {
 		_, arguments, _ := strings.Cut(problem.Principal{User: text, TopicPrefix: text}.Grant(text+"t", "Read"), ".sh")
 		got, err := exec.CommandContext(t.Context(), "sh", "-c", "printf '%s|'"+arguments).Output()

@@ -15,6 +15,7 @@ import (
 	"syscall"
 	"testing"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -31,6 +32,9 @@ var (
 // that of the commands before it, character by character.
 func TestDocs_GettingStarted(t *testing.T) {
 	t.Parallel()
+	testenv.RequireTerraform(t)
+	testenv.RequireTools(t, "bash", "make")
+
 	blocks := guideBlock.FindAllStringSubmatch(docs("guides/getting-started.md"), -1)
 	r := &reader{t: t, home: t.TempDir(), dir: t.TempDir()}
 	r.startSandbox(blocks[0][3])

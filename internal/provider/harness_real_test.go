@@ -13,6 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 var (
@@ -39,6 +40,7 @@ type realCluster struct {
 // freshReal returns the shared cluster for these options, without topics and without a capacity.
 func freshReal(t *testing.T, options kafkatest.RealOptions) realCluster {
 	t.Helper()
+	testenv.RequireTerraform(t)
 	real := kafkatest.SharedReal(t, options)
 	real.Reset(t)
 	return realCluster{Real: real, t: t, client: real.Client(t)}
@@ -47,6 +49,7 @@ func freshReal(t *testing.T, options kafkatest.RealOptions) realCluster {
 // dedicatedReal starts a cluster that stops when the test ends. A shared one would use CPU time until the last test.
 func dedicatedReal(t *testing.T, options kafkatest.RealOptions) realCluster {
 	t.Helper()
+	testenv.RequireTerraform(t)
 	real := kafkatest.StartReal(t, options)
 	return realCluster{Real: real, t: t, client: real.Client(t)}
 }

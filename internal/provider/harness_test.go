@@ -17,6 +17,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/provider"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/server"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -34,6 +35,7 @@ var factories = map[string]func() (tfprotov6.ProviderServer, error){
 // onNewest selects the newest Terraform instead of the one on PATH, if .ci/test provides it.
 func onNewest(t *testing.T) {
 	t.Helper()
+	testenv.RequireTerraform(t)
 	if newest := tftest.Newest(); newest != "" {
 		t.Setenv("TF_ACC_TERRAFORM_PATH", newest)
 	}

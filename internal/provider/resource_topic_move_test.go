@@ -11,6 +11,8 @@ import (
 	"testing/fstest"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // An unsupported source must never become a topic without a name.
@@ -45,6 +47,7 @@ func TestMove_SupportsChainedMovedBlocks(t *testing.T) {
 // The command writes each block into the module that declares the resource, where it covers all callers.
 func TestMove_MigrationGuideCommand(t *testing.T) {
 	t.Parallel()
+	testenv.RequireTools(t, "sh")
 	dir := t.TempDir()
 	err := os.CopyFS(dir, fstest.MapFS{
 		"main.tf": {Data: []byte(`resource "kafka_quota" "all" {}

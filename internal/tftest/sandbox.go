@@ -15,6 +15,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 const module = "github.com/kafkastorage/terraform-provider-kafkastorage"
@@ -57,6 +59,10 @@ func (w *Sandbox) Provider() string {
 
 // BuildProvider builds the provider from this module's source.
 func BuildProvider(ctx context.Context, file string) error {
+	if _, err := testenv.Sources(ctx); err != nil { // so that a change of the provider invalidates cached test results
+		return err
+	}
+
 	command := exec.CommandContext(ctx, "go", "build", "-buildvcs=false", "-o", file, module)
 	if output, err := command.CombinedOutput(); err != nil {
 		return fmt.Errorf("building the provider: %w\n%s", err, output)

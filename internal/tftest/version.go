@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/hashicorp/go-version"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 var cliVersion = sync.OnceValues(func() (*version.Version, error) {
@@ -33,6 +35,7 @@ var cliVersion = sync.OnceValues(func() (*version.Version, error) {
 // SkipBelow skips a test that needs a newer Terraform or OpenTofu than the one on PATH. CI accepts such a skip.
 func SkipBelow(t *testing.T, minimum string) {
 	t.Helper()
+	testenv.RequireTerraform(t)
 	current, err := cliVersion()
 	if err != nil {
 		t.Fatalf("terraform version: %v", err)

@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // commandTimeout bounds one terraform command.
@@ -60,6 +61,7 @@ type Workspace struct {
 // NewWorkspace writes a configuration into a new temporary directory.
 func NewWorkspace(t *testing.T, configuration string) *Workspace {
 	t.Helper()
+	testenv.RequireTerraform(t)
 	provider, err := ProviderDir()
 	if err != nil {
 		t.Fatal(err)
@@ -120,6 +122,7 @@ func (w *Workspace) Start(arguments ...string) *Process {
 // StartProgram starts any program in the workspace's directory and environment.
 func (w *Workspace) StartProgram(name string, arguments ...string) *Process {
 	w.T.Helper()
+	testenv.RequireTools(w.T, name)
 	ctx, cancel := context.WithTimeout(w.T.Context(), commandTimeout)
 	r := &Process{Command: exec.CommandContext(ctx, name, arguments...), Done: make(chan struct{})}
 	r.Command.Dir = w.Dir

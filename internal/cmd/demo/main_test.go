@@ -4,16 +4,15 @@
 package main
 
 import (
-	"os/exec"
 	"strings"
 	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 func TestDemo(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("terraform"); err != nil {
-		t.Skip("terraform is not on PATH")
-	}
+	testenv.RequireTerraform(t)
 
 	var out strings.Builder
 	if err := run(t.Context(), "../../..", &out); err != nil {

@@ -1,0 +1,42 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package testenv
+
+import (
+	"context"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+// Sources returns the content of the module's Go files, except tests, by their slash-separated path in the module.
+//
+// Go's test cache only notices the files that a test process reads itself. A test that hands the source to another
+// program, such as the compiler, must therefore call this function.
+func Sources(ctx context.Context) (map[string]string, error) {
+	output, err := exec.CommandContext(ctx, "go", "env", "GOMOD").Output()
+	if err != nil {
+		return nil, fmt.Errorf("finding the module: %w", err)
+	}
+
+	module, sources := os.DirFS(filepath.Dir(strings.TrimSpace(string(output)))), map[string]string{}
+	err = fs.WalkDir(module, ".", func(path string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && path != "." && strings.HasPrefix(entry.Name(), "."):
+			return fs.SkipDir
+		case !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go"):
+			return nil
+		}
+
+		content, err := fs.ReadFile(module, path)
+		sources[path] = string(content)
+		return err
+	})
+	return sources, err
+}
