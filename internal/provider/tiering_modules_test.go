@@ -151,10 +151,13 @@ func expectOneApply(w *tftest.Workspace, fake *kafkatest.Fake, module tieringMod
 	maps.Copy(asked, module.resource)
 	wasTiered, isTiered := before[enableKey] == "true", after[enableKey] == "true"
 
+	// For a destroyed resource, Terraform shows the state from before the refresh, without changes made by hand.
+	removesAll := result.Count(tieredT+" will be destroyed") > 0
+
 	// A deletion flag is only sent when tiering ends, and is removed when it begins again.
 	for key, mayChange := range map[string]bool{
 		enableKey: result.Count(enableKey)+result.Count(" enabled = ") > 0,
-		localKey:  result.Count(localKey)+result.Count("local_retention_ms") > 0,
+		localKey:  result.Count(localKey)+result.Count("local_retention_ms") > 0 || removesAll,
 		flagKey:   result.Count(flagKey) > 0 || wasTiered != isTiered,
 		policyKey: wasTiered && !isTiered,
 	} {
