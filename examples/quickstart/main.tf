@@ -18,8 +18,7 @@ provider "kafkastorage" {
     enabled = var.tls_enabled
   }
 
-  # IBM Event Streams counts each partition once, and lets topics reserve 90% of the storage.
-  platform = "event_streams"
+  platform = var.platform
 
   storage_quota {
     capacity_bytes = var.capacity_bytes

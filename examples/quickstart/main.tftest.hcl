@@ -5,7 +5,7 @@ mock_provider "kafkastorage" {
     defaults = {
       capacity_bytes  = 2199023255552 # 2 TiB
       peak_bytes      = 1099511627776
-      available_bytes = 879609302220
+      headroom_bytes = 879609302220
     }
   }
 }

@@ -6,7 +6,7 @@ output "reserved_bytes" {
 }
 
 output "reserved_percent" {
-  description = "Reserved storage as a percentage of the capacity. The storage limit is 90."
+  description = "Reserved storage as a percentage of the capacity."
   value = floor(
     data.kafkastorage_reserved_storage.this.peak_bytes * 10000 /
     data.kafkastorage_reserved_storage.this.capacity_bytes
@@ -14,6 +14,6 @@ output "reserved_percent" {
 }
 
 output "headroom_bytes" {
-  description = "Bytes that topics can still reserve."
-  value       = data.kafkastorage_reserved_storage.this.available_bytes
+  description = "Bytes that another topic can still add."
+  value       = data.kafkastorage_reserved_storage.this.headroom_bytes
 }

@@ -3,6 +3,13 @@ variable "bootstrap_servers" {
   type        = list(string)
 }
 
+# IBM Event Streams counts each partition once, and lets topics reserve 90% of the storage.
+variable "platform" {
+  description = "Kind of cluster, such as event_streams or kafka."
+  type        = string
+  default     = "event_streams"
+}
+
 variable "tls_enabled" {
   description = "Whether the brokers' listeners use TLS."
   type        = bool
@@ -11,6 +18,6 @@ variable "tls_enabled" {
 
 # Not calculated with a function of this provider: OpenTofu cannot call one to configure the provider itself.
 variable "capacity_bytes" {
-  description = "Storage of the Event Streams instance."
+  description = "Storage of the cluster, in bytes."
   type        = number
 }

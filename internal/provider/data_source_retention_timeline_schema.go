@@ -70,7 +70,8 @@ func timelineInputAttributes() map[string]schema.Attribute {
 				"reports it, otherwise 0.",
 		},
 		"storage_type": text("The topic's storage on `apsaramq`: `cloud`, `local` or `serverless`. Default: " +
-			"`serverless` on such an instance, `local` for a compacted topic, otherwise `cloud`."),
+			"`serverless` on such an instance, `local` for a compacted topic or an existing topic with " +
+			"several replicas, otherwise `cloud`."),
 		"wait_for": tfvalue.WaitForAttribute(),
 	}
 }

@@ -364,7 +364,7 @@ func TestDocs_ImportBlocksWorkForEveryName(t *testing.T) {
 func TestDocs_FirstTimelineExamplesHaveRealDates(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
-	fake.CreateTopic(t, "orders.created", 1, nil)
+	fake.CreateTopic(t, "orders", 1, nil)
 
 	for _, page := range []string{"data-sources/retention_timeline.md", "functions/retention_timeline.md"} {
 		w := tftest.NewWorkspace(t, "")

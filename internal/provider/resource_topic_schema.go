@@ -89,7 +89,7 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 			"allow_data_loss": schema.MapAttribute{
 				MarkdownDescription: "Consent to a change that can delete records, which the provider's " +
 					"`data_loss_protection` requires: each responsible setting with its new effective value. An " +
-					"entry is used up once the setting has had that value. To renew it, append a number, as in " +
+					"entry expires once that value has been applied. To renew it, append a number, as in " +
 					"`\"604800000 #2\"`.",
 				ElementType: types.StringType,
 				Optional:    true,

@@ -60,11 +60,16 @@ var providerArguments = append([]argument{
 			"skips these requests, except those for the name `kafkastorage-defaults-probe`, which read the cluster's " +
 			"defaults. Default: `broker`.",
 	},
-	{"deletion_protection", kindBool, "", "Default for the `deletion_protection` of topics. Default: `false`."},
+	{
+		"deletion_protection", kindBool, "",
+		"Whether deleting or replacing a topic fails, unless the topic has `deletion_protection = false`. Settings " +
+			"that delete records need `data_loss_protection`. Default: `false`.",
+	},
 	{
 		"data_loss_protection", kindBool, "",
 		"Whether a change of topic settings that can delete records fails the plan, " +
-			"unless the topic's `allow_data_loss` has the new value. Otherwise it causes a warning. Default: `false`.",
+			"unless the topic's `allow_data_loss` has the new value. Otherwise the change causes a warning. " +
+			"This does not stop the deletion of a topic, which needs `deletion_protection`. Default: `false`.",
 	},
 	{
 		"adopt_existing", kindBool, "",
@@ -211,8 +216,8 @@ func Schema() schema.Schema {
 				"content or the path of a PEM file."),
 			"sasl": sasl,
 			"storage_quota": block("storage_quota", "Limits each of the brokers' disks and, with `capacity_bytes`, "+
-				"the total. The environment variables of its arguments also turn it on, except that those of "+
-				"`enforcement` and `limit_percent` do nothing alone."),
+				"the total. Setting `KAFKASTORAGE_CAPACITY_BYTES`, for example, enables the check without this "+
+				"block. `KAFKASTORAGE_ENFORCEMENT` or `KAFKASTORAGE_LIMIT_PERCENT` alone does not."),
 		},
 	}
 }

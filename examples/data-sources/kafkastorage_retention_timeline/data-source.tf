@@ -1,6 +1,6 @@
 # A topic that another workspace manages. The data source reads its settings and measures its write rate.
 data "kafkastorage_retention_timeline" "orders" {
-  topic = "orders.created"
+  topic = "orders"
   start = "2026-01-31T06:00:00Z" # when the first record was written; without it, dates count from 1970
 }
 

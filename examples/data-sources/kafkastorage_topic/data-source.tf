@@ -1,6 +1,6 @@
 # A topic that another workspace manages.
 data "kafkastorage_topic" "orders" {
-  name = "orders.created"
+  name = "orders"
 }
 
 # The effective value, and whether it is an override or inherited.

@@ -1,5 +1,5 @@
 data "kafkastorage_topics" "orders" {
-  name_prefix = "orders."
+  name_prefix = "orders"
 }
 
 output "orders" {

@@ -1,5 +1,5 @@
 # A module that gives its topic a share of the caller's budget. The size only depends on the configuration, so it never
-# changes by itself.
+# changes by itself. The provider needs a storage_quota block with capacity_bytes.
 terraform {
   required_providers {
     kafkastorage = { source = "kafkastorage/kafkastorage" }
