@@ -183,8 +183,8 @@ func adviseActiveSegment(c *Cluster, change Change) []problem.Problem {
 	}
 	return []problem.Problem{{
 		Severity: problem.Advice, Kind: problem.LateDeletion, At: "partitions", Title: topicconfig.TitleLateDeletion,
-		Detail: fmt.Sprintf("Topic %q needs %s to fill a segment at this throughput, and %s only deletes full ones. "+
-			"Its retention of %s comes on top. %s", change.After.Name, units.FormatDuration(activeMs),
+		Detail: fmt.Sprintf("Topic %q needs %s to fill a segment at this throughput, and %s only deletes full "+
+			"segments. The retention of %s only starts then. %s", change.After.Name, units.FormatDuration(activeMs),
 			c.Platform.Title, units.FormatDuration(retentionMs), fix),
 	}}
 }

@@ -54,8 +54,8 @@ func rejection(
 	case errors.Is(err, kafka.ErrCreatorUnknown):
 		found = problem.Warnf("name", fmt.Sprintf("Creation of topic %q was not confirmed", topic),
 			"The response was lost or the controller changed. The topic now exists exactly as requested, so it is in "+
-				"the state.\nKafka does not record who created it. If another configuration also manages it, run "+
-				"terraform state rm ADDRESS in one of them.")
+				"the state.\nKafka does not record who created a topic. If another configuration also manages it, "+
+				"run terraform state rm ADDRESS in one of them.")
 	case errors.Is(err, kafka.ErrDeletionPending):
 		found = problem.Errorf("name", "Topic is still being deleted",
 			"Topic %q cannot be created until Kafka has deleted the previous topic of that name. With ZooKeeper, a "+
@@ -77,7 +77,7 @@ func rejection(
 	case errors.Is(err, context.DeadlineExceeded), errors.As(err, &silent), kafka.IsUndecided(err):
 		found.Title = "Kafka did not " + verb + " the topic in time"
 		found.Detail = fmt.Sprintf("The request for topic %q has no result yet: %s\n"+
-			"It may still complete. Plan again to see the current state.",
+			"The request may still complete. Plan again to see the current state.",
 			topic, problem.Sentence(err))
 	case !errors.As(err, &response): // not a broker response, so the default text applies
 	case kafka.IsAuthorization(err):

@@ -127,7 +127,7 @@ func adviseIgnoredTierSetting(c *check) *advice {
 
 	return &advice{
 		title: "Setting has no effect without tiered storage", involved: ignored, extent: float64(len(ignored)),
-		text: fmt.Sprintf("is not tiered, so Kafka ignores %s. Remove that, or enable tiered storage.",
+		text: fmt.Sprintf("is not tiered, so Kafka ignores %s. Remove these settings, or enable tiered storage.",
 			strings.Join(ignored, " and ")),
 	}
 }
@@ -290,6 +290,6 @@ func adviseEmptyPolicy(c *check) *advice {
 	return &advice{
 		title: "Empty cleanup.policy keeps all records", involved: keys{CleanupPolicy},
 		text: "has an empty cleanup.policy, so neither retention nor compaction applies. If that is not intended, " +
-			"set it to delete or compact, and check the retention first.",
+			"set cleanup.policy to delete or compact, and check the retention first.",
 	}
 }

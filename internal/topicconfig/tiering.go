@@ -74,7 +74,8 @@ func checkCleanupPolicy(c *check) {
 	switch {
 	case ok && policy == Policy{} && c.Version == Version{4, 1}:
 		c.errorf("Kafka 4.1 rejects an empty cleanup.policy", involved,
-			"has %s. To keep all records, set it to delete, with retention.ms = -1 and retention.bytes = -1.",
+			"has %s. To keep all records, set cleanup.policy to delete, with retention.ms = -1 and "+
+				"retention.bytes = -1.",
 			c.describe(CleanupPolicy))
 	case !ok || !c.isTiered():
 	case policy.Compact:
