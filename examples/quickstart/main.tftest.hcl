@@ -3,8 +3,8 @@
 mock_provider "kafkastorage" {
   mock_data "kafkastorage_reserved_storage" {
     defaults = {
-      capacity_bytes  = 2199023255552 # 2 TiB
-      peak_bytes      = 1099511627776
+      capacity_bytes = 2199023255552 # 2 TiB
+      peak_bytes     = 1099511627776
       headroom_bytes = 879609302220
     }
   }

@@ -137,8 +137,9 @@ func (d *reservedStorageDataSource) Schema(
 				"storage limit."),
 			"capacity_bytes": integer("The configured capacity in bytes or, if there is none, the measured size of " +
 				"all disks. Null without a storage limit."),
-			"available_bytes": number("`limit_bytes` − `peak_bytes`, which can be negative. Null without a storage " +
-				"limit."),
+			"available_bytes": number("`limit_bytes` − `peak_bytes`, which can be negative. This ignores " +
+				"`unreserved_bytes` and the individual disks, so use `headroom_bytes` to see what still fits. Null " +
+				"without a storage limit."),
 			"headroom_bytes": integer("The size of an evenly spread topic that still fits after the planned topics, " +
 				"in the budget and on each disk. It changes with every topic, so do not size topics from it. Null " +
 				"without a storage limit."),
@@ -146,7 +147,8 @@ func (d *reservedStorageDataSource) Schema(
 				"without a size limit, and what compacted topics store beyond their reservation. With `measured` " +
 				"accounting, the expected growth of existing topics."),
 			"live_partitions": integer("Current number of partitions of all counted topics, without replicas."),
-			"peak_partitions": integer("`live_partitions` plus those of the plan. Compared with `max_partitions`."),
+			"peak_partitions": integer("`live_partitions` plus the partitions that the plan adds. Compared with " +
+				"`max_partitions`."),
 			"peak_replicas_per_broker": integer("Replicas on the fullest broker if new ones are placed evenly. " +
 				"Compared with `max_replicas_per_broker`."),
 			"reserved_percent": number("`live_bytes` as a percentage of `capacity_bytes`, truncated to two decimals. " +
@@ -154,7 +156,7 @@ func (d *reservedStorageDataSource) Schema(
 			"limit_exceeded": schema.BoolAttribute{
 				Computed: true,
 				MarkdownDescription: "Whether `peak_bytes` is over `limit_bytes`, or the topic resources would " +
-					"reject the planned topics, also for `unreserved_bytes` or an individual disk.",
+					"reject the planned topics. A rejection can also be due to `unreserved_bytes` or to one disk.",
 			},
 			"unbounded_topics": names("Names of existing and planned topics that have no size limit."),
 			"unreadable_topics": names("Names of topics whose settings cannot be read. Their reservations are " +

@@ -45,10 +45,10 @@ func TestDocs_Tables(t *testing.T) {
 			}
 			return []string{segments, grouped(got.ReservedBytes), units.Readable(big.NewInt(got.ReservedBytes))}
 		}},
-		{"guides/reserved-size.md", "| `segment.bytes` | reserved bytes", 1, func(row []string) []string {
+		{"guides/reserved-size.md", "| `segment.bytes` | Reserved bytes", 1, func(row []string) []string {
 			return []string{grouped(eventStreams("1 GiB", row[0], "10 MiB", "delete", "1").ReservedBytes)}
 		}},
-		{"guides/reserved-size.md", "| setting |", 1, func(row []string) []string {
+		{"guides/reserved-size.md", "| Setting |", 1, func(row []string) []string {
 			key := strings.Trim(row[0], "`")
 			return []string{platform.EventStreams.Defaults[key], platform.Kafka.Defaults[key]}
 		}},
@@ -63,7 +63,7 @@ func TestDocs_Tables(t *testing.T) {
 			remote, _ := tiered.Remote.Bounded()
 			return []string{grouped(untiered.ReservedBytes), grouped(tiered.ReservedBytes), grouped(remote)}
 		}},
-		{"guides/retention.md", "| bytes per second of a partition |", 3, func(row []string) []string {
+		{"guides/retention.md", "| Bytes per second of a partition |", 3, func(row []string) []string {
 			return []string{summary(row[0], topicconfig.Settings{
 				topicconfig.SegmentMs:    strconv.FormatInt(must(units.ParseMs(row[1])), 10),
 				topicconfig.SegmentBytes: parsed(row[2]),
@@ -115,7 +115,7 @@ func TestDocs_MSKScenario(t *testing.T) {
 	page := docs("guides/msk.md")
 
 	var shown []any
-	for _, row := range tableRows(t, page, "| time in Amazon's scenario |") {
+	for _, row := range tableRows(t, page, "| Time in Amazon's scenario |") {
 		shown = append(shown, row[1])
 	}
 
@@ -164,7 +164,7 @@ func TestDocs_TieredStorageErrors(t *testing.T) {
 		titles[match[1]] = true
 	}
 
-	for _, row := range tableRows(t, docs("guides/tiered-storage.md"), "| error |") {
+	for _, row := range tableRows(t, docs("guides/tiered-storage.md"), "| Error |") {
 		listed[row[0]] = true
 	}
 

@@ -119,3 +119,19 @@ output "budget" { value = data.kafkastorage_cluster.this.capacity_bytes }
 		w.MustRun(tftest.Success, "-chdir="+team, "plan", "-no-color").Contains(t, "budget = "+budget)
 	}
 }
+
+func TestDocs_AnotherModuleReadsTheHeadroom(t *testing.T) {
+	t.Parallel()
+	const warning = "The service needs 50 GiB"
+	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
+	w := tftest.NewWorkspace(t, eventStreams(fake, 100<<30, "")+`module "service" { source = "./service" }`)
+	if err := os.Mkdir(filepath.Join(w.Dir, "service"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	w.WriteFiles(map[string]string{"service/main.tf": readText(reservedStorageExamples + "data-source_module.tf")})
+	w.MustRun(tftest.Success, "get")
+
+	w.Plan(tftest.NoChanges).Omits(t, warning)
+	fake.CreateTopic(t, "other", 41, map[string]string{"cleanup.policy": "compact"}) // 41 of 90 GiB
+	w.Plan(tftest.NoChanges).Contains(t, warning, "49.0 GiB left")
+}

@@ -12,8 +12,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// Explain formats a setting for a message, as in "retention.ms = 604800000 (7 days)". Inherited values are marked as the
-// cluster's default.
+// Explain formats a setting for a message, as in "retention.ms = 604800000 (7 days)". Inherited values are marked as
+// the cluster's default.
 func (s Settings) Explain(key string, isOverride bool) string {
 	text := cmp.Or(s[key], `""`)
 	if n, err := s.Integer(key); err == nil {
