@@ -82,7 +82,7 @@ test-race:
 # Runs the tests that depend on a version: on the oldest and newest Terraform, on OpenTofu, and on older Kafka.
 test-versions: test-oldest test-newest test-tofu test-tofu-1.11 test-kafka-2.2.1 test-kafka-2.4.1 test-kafka-3.6.2
 
-test-oldest test-newest: tests := -skip '^TestDocs|^TestConnection'
+test-oldest test-newest: tests := -short -skip '^TestDocs|^TestConnection'
 test-tofu test-tofu-1.11: tests := \
 	-run '^TestFunction|^TestReservedStorage|^TestImport|^TestReportFile|^TestModule|^TestStorageLimit_Rejects|_Lifecycle$$'
 

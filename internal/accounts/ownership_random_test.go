@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -93,7 +94,8 @@ func (f accountsFixture) interruptRandomChange(random *rand.Rand) (before, after
 	}
 }
 
-func TestAccounts_ConvergeAfterARandomFailure_Slow(t *testing.T) {
+func TestAccounts_ConvergeAfterARandomFailure(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	for seed := range tftest.CasesOr(3) {
 		recovery := []string{"retry", "revert", "destroy"}[seed%3]

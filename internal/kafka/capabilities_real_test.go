@@ -14,11 +14,13 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
 // The expected intervals are those of the tiered test cluster.
 func TestRealCapabilities_ReportVersionAndTieredStorage(t *testing.T) {
+	testenv.SkipShort(t)
 	for _, release := range kafkatest.RealVersions() {
 		t.Run(release, func(t *testing.T) {
 			version, _ := topicconfig.ParseVersion(release)

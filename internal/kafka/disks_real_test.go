@@ -22,6 +22,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
@@ -29,6 +30,7 @@ import (
 // All topics get the same backdated traffic: 50 records a day for 6 days. The projected size after a change can
 // therefore be compared with the real size of a topic that has always had the new settings.
 func TestRealDisks_MatchProjectedSizes(t *testing.T) {
+	testenv.SkipShort(t)
 	const perDay, days, left = 50, 6, 500_000
 	real := kafkatest.SharedReal(t, kafkatest.RealOptions{Nodes: 3, Tiered: true})
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
@@ -153,6 +155,7 @@ func TestRealDisks_MatchProjectedSizes(t *testing.T) {
 
 // Every topic has 8 days of retention and gets 200 records a day for up to 10 days.
 func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
+	testenv.SkipShort(t)
 	const day, week = 24 * time.Hour, 7 * 24 * time.Hour
 	real := kafkatest.SharedReal(t, kafkatest.RealOptions{Nodes: 3, Tiered: true})
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)

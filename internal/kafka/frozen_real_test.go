@@ -14,12 +14,14 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // A frozen broker keeps its connections open and never responds. Clients that bootstrapped from it must fail over in
 // time, including the third of them that take it for the controller, since metadata names a random broker. One client
 // may fail by picking it three times to refresh the seeds; without that refresh, four to six of twelve fail.
 func TestRealClient_SurvivesAFrozenBroker(t *testing.T) {
+	testenv.SkipShort(t)
 	cluster := kafkatest.StartSeparate(t, kafkatest.RealOptions{
 		Nodes: 3, Config: map[string]string{"broker.session.timeout.ms": "2000"}, // shorter than one attempt
 	})

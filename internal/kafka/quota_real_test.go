@@ -15,11 +15,13 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // A quota of two topics per second (KIP-599) allows a burst and throttles the rest. With Terraform's parallelism of
 // ten, all topics are eventually created, although that exceeds the request timeout.
 func TestRealCreate_WaitsForTheMutationQuota(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	const topics, timeout = 60, 10 * time.Second
 	real := kafkatest.StartReal(t, kafkatest.RealOptions{})

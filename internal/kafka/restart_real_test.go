@@ -14,11 +14,13 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // Each broker is killed or stopped and then restarted while topics are created, changed and deleted with Terraform's
 // parallelism of ten. Nothing may fail, and no topic may be mistaken for someone else's.
 func TestRealClient_SurvivesARollingRestart(t *testing.T) {
+	testenv.SkipShort(t)
 	cluster := kafkatest.StartSeparate(t, kafkatest.RealOptions{Nodes: 3})
 	cluster.AwaitHealthy(t.Context(), t)
 	client := over(t, 30*time.Second, nil, strings.Split(cluster.Bootstrap(), ",")...)

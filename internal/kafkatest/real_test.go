@@ -17,6 +17,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"go.uber.org/goleak"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -43,6 +44,7 @@ func pairs(text string) map[string]string {
 // The policy is the reference for the provider's results. The expected numbers are calculated from the rule and
 // defaults of IBM Event Streams: 1 GiB + 512 MiB + 2 × 10 MiB × 3 segments per partition.
 func TestRealPolicy(t *testing.T) {
+	testenv.SkipShort(t)
 	const partition, small = 1673527296, 512<<20 + 20<<20
 	real, client := fresh(t, RealOptions{Nodes: 3, Policy: "event_streams", EventStreamsDefaults: true})
 	for _, step := range []struct {
@@ -87,6 +89,7 @@ func TestRealPolicy(t *testing.T) {
 
 // The plan-time rules are based on the tiered storage changes that brokers accept.
 func TestRealTieredChanges(t *testing.T) {
+	testenv.SkipShort(t)
 	const on, off, readOnly, consent = "remote.storage.enable=true ", "remote.storage.enable=false ",
 		"remote.log.copy.disable=true ", "remote.log.delete.on.disable=true"
 	_, client := fresh(t, RealOptions{Tiered: true})
@@ -123,6 +126,7 @@ var removedIn44 = []string{"message.downconversion.enable", "message.format.vers
 
 // Package topicconfig must have the same settings and defaults as the broker.
 func TestRealSettings_Defaults(t *testing.T) {
+	testenv.SkipShort(t)
 	real, client := fresh(t, RealOptions{})
 	if err := client.Create(t.Context(), RealTopic{Name: "t"}); err != nil {
 		t.Fatal(err)
@@ -148,6 +152,7 @@ func TestRealSettings_Defaults(t *testing.T) {
 
 // Offline validation rejects a value if and only if the broker does.
 func TestRealSettings_Limits(t *testing.T) {
+	testenv.SkipShort(t)
 	_, client := fresh(t, RealOptions{})
 	for _, spec := range topicconfig.Specs() {
 		if slices.Contains(removedIn44, spec.Key) || spec.Key == topicconfig.RemoteStorageEnable {
@@ -190,6 +195,7 @@ func TestRealSettings_Limits(t *testing.T) {
 
 // Offline validation rejects a name if and only if the broker does.
 func TestRealNames(t *testing.T) {
+	testenv.SkipShort(t)
 	_, client := fresh(t, RealOptions{})
 	for _, name := range []string{
 		"", ".", "..", "...", "bad/name", "two words", "größe", strings.Repeat("x", 249), strings.Repeat("x", 250),

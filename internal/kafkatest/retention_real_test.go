@@ -15,11 +15,13 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
 // A real broker deletes the first segment at the forecast time, both locally and remotely.
 func TestRealRetention_MatchesForecast(t *testing.T) {
+	testenv.SkipShort(t)
 	const intervalMs = 1000
 	real := StartReal(t, RealOptions{Tiered: true, Config: map[string]string{
 		"log.retention.check.interval.ms":     fmt.Sprint(intervalMs),

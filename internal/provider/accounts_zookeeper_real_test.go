@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -19,6 +20,7 @@ var zooKeeperWithUsers = kafkatest.RealOptions{ZooKeeper: true, Nodes: 3, Securi
 
 // ZooKeeper stores the credentials and quotas of a user in one znode, so concurrent writes can undo each other.
 func TestRealZooKeeper_PasswordAndQuotaChangeTogether(t *testing.T) {
+	testenv.SkipShort(t)
 	const users = 5 // ten resources, which Terraform applies at once
 	c := freshReal(t, zooKeeperWithUsers)
 	w := tftest.WithProvider(t, plainKafka(c))
@@ -57,6 +59,7 @@ func TestRealZooKeeper_PasswordAndQuotaChangeTogether(t *testing.T) {
 
 // These brokers would store the values, or reject them during the apply without giving a reason.
 func TestRealZooKeeper_PlanRejectsUnsupportedValues(t *testing.T) {
+	testenv.SkipShort(t)
 	const invalid, tooOld = "Invalid client quota", "ACL requires a newer Kafka version"
 	c := freshReal(t, zooKeeperWithUsers)
 	w := tftest.WithProvider(t, plainKafka(c))

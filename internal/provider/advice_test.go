@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -42,7 +43,8 @@ func blockIn(t *testing.T, message tftest.Result, kind string) string {
 
 // Each case provokes a message, does what it says, and returns the configuration that must then plan no changes. Kafka
 // must get no deletion that the case does not expect. The messages of Kafka's own tools are tested on real brokers.
-func TestAdvice_HelpsAndDeletesNothingElse_Slow(t *testing.T) {
+func TestAdvice_HelpsAndDeletesNothingElse(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	type fixture struct {
 		*tftest.Workspace

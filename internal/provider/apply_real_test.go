@@ -14,11 +14,13 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // The controller takes 400 ms for every write. KAFKASTORAGE_CASES sets the number of races.
 func TestRealApply_TwoStatesNeverOwnOneTopic(t *testing.T) {
+	testenv.SkipShort(t)
 	c := dedicatedReal(t, kafkatest.RealOptions{Config: map[string]string{"controller.quorum.append.linger.ms": "400"}})
 	for race := range tftest.CasesOr(1) {
 		var configuration string
@@ -51,6 +53,7 @@ func TestRealApply_TwoStatesNeverOwnOneTopic(t *testing.T) {
 // The guide's throttle holds a copy back, causes no drift, and is removed completely. In between, the message about a
 // reassignment that an interrupted apply has left must say how to cancel it.
 func TestRealApply_ThrottledReplicationFactor(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshReal(t, realService)
 	w := tftest.WithProvider(t, plainKafka(c))
 	orders := func(factor int, more string) string {
@@ -87,6 +90,7 @@ func TestRealApply_ThrottledReplicationFactor(t *testing.T) {
 
 // A principal without any ACL runs each command that the plan prints, until the plan passes.
 func TestRealAdvice_GrantsWhatIsMissing(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	c.SetGrants(t, kafkatest.UserWriter)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, "storage_quota {}\n"))

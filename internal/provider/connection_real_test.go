@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -100,6 +101,7 @@ func oauth(arguments ...string) string {
 // Every method can create a topic, and no secret appears in Terraform's trace log, output or state. MSK IAM is tested
 // in internal/kafka.
 func TestRealConnection_AllAuthenticationMethods(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	const root = kafkatest.UserRoot
 	password := kafkatest.Password(root)
@@ -190,6 +192,7 @@ func assertNoSecretsInFiles(t *testing.T, w *tftest.Workspace) {
 
 // A rejection by a broker or token endpoint yields one error that names the argument and omits the secret.
 func TestRealConnection_OneErrorNamesTheSetting(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	tokens := kafkatest.StartTokenServer(t, c.Signer, clientSecret)
 	const unknownAuthority = "Broker certificate is signed by an unknown authority"

@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -299,6 +300,7 @@ func TestDocs_Pipeline(t *testing.T) {
 // Runs the guide's policy on real plan JSON. It must sum the growth, and deny topics whose size is unlimited or
 // unknown.
 func TestDocs_Policy(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	if os.Getenv("CI") != "true" {
 		t.Skip("only CI builds the Open Policy Agent, which takes minutes")

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -91,6 +92,7 @@ func weekOf(perDay float64) string {
 
 // "other" is going to keep 420 MiB, so there is no room for 150 more.
 func TestRealEvidence_WrongTimestampHidesNoGrowth(t *testing.T) {
+	testenv.SkipShort(t)
 	for name, test := range map[string]struct {
 		hours, writtenAgo int
 		age               time.Duration
@@ -112,6 +114,7 @@ func TestRealEvidence_WrongTimestampHidesNoGrowth(t *testing.T) {
 
 // Every search finds the first record, so nothing tells how old the others are.
 func TestRealEvidence_FirstRecordInTheFutureIsReported(t *testing.T) {
+	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 100, "")
 	c.write(history{
 		name: "other", partitions: 1, retention: 14 * oneDay, perDay: 6, ages: slices.Insert(hourly(5*24), 0, -oneYear),
@@ -121,6 +124,7 @@ func TestRealEvidence_FirstRecordInTheFutureIsReported(t *testing.T) {
 
 // "other" is going to keep 120 MiB, so there is no room for 112 more.
 func TestRealEvidence_RaisedRetentionHidesNoGrowth(t *testing.T) {
+	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 200, "")
 	c.write(history{name: "other", partitions: 3, retention: 6 * time.Hour, perDay: 40, ages: hourly(12)})
 	c.awaitDeletion("other", 6)
@@ -131,6 +135,7 @@ func TestRealEvidence_RaisedRetentionHidesNoGrowth(t *testing.T) {
 
 // Last week's load has expired, and this week's ended two hours ago.
 func TestRealEvidence_LoadThatHasEndedIsNoRate(t *testing.T) {
+	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 200, "")
 	ages := kafkatest.Every(time.Minute, 60)
 	for i := range ages {
@@ -148,6 +153,7 @@ func TestRealEvidence_LoadThatHasEndedIsNoRate(t *testing.T) {
 // The leader has a segment for each two hours, and the new replica copies six days into one segment. When the retention
 // is cut to a day, only the leader can delete.
 func TestRealEvidence_FollowerWithOneLargeSegmentIsNoTraffic(t *testing.T) {
+	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 100, "")
 	kept := func(replicas int, retention time.Duration, more string) string {
 		return topic("t", 1, fmt.Sprintf("replication_factor = %d\nconfig = { \"retention.ms\" = %d%s }",
@@ -177,6 +183,7 @@ func TestRealEvidence_FollowerWithOneLargeSegmentIsNoTraffic(t *testing.T) {
 
 // The delay is to the timeout as 3 seconds are to the default.
 func TestRealEvidence_SlowSearchesHideNoGrowth(t *testing.T) {
+	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 100, `request_timeout = "10s"`)
 	c.write(history{name: "other", partitions: 3, retention: 14 * oneDay, perDay: 6, ages: hourly(7 * 24)})
 
@@ -186,6 +193,7 @@ func TestRealEvidence_SlowSearchesHideNoGrowth(t *testing.T) {
 
 // The quotas are planned while the brokers search. The delay is to the timeout as 10 seconds are to the default.
 func TestRealEvidence_SearchingBrokerIsNotSilent(t *testing.T) {
+	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 100, `request_timeout = "9s"`)
 	c.write(history{name: "other", partitions: 3, retention: 14 * oneDay, perDay: 6, ages: hourly(7 * 24)})
 
@@ -205,6 +213,7 @@ func TestRealEvidence_SearchingBrokerIsNotSilent(t *testing.T) {
 // Before Kafka 4.0, a request handler waits for each remote segment (KIP-1075). Every topic gets a tenth of its traffic
 // on weekends, and today is Monday morning, so the local logs only have the weekend.
 func TestRealEvidence_TieredTopicsAreMeasuredWithFewRemoteReads(t *testing.T) {
+	testenv.SkipShort(t)
 	const topics, partitions, size = 10, 8, 10_000
 	c := dedicatedReal(t, kafkatest.RealOptions{Version: "3.9.2", Tiered: true, Relayed: true})
 	ages := slices.DeleteFunc(hourly(9*24), func(age time.Duration) bool {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -61,7 +62,8 @@ func (h *consentHistory) follow(detail string, keepsRecords bool) {
 
 // Each of 200 topics goes through its own sequence of changes. A plan must reject exactly the topics that would lose
 // records without an unused consent, and either way out of its error must take one apply.
-func TestDataLossProtection_ConsentCoversOneChange_Slow(t *testing.T) {
+func TestDataLossProtection_ConsentCoversOneChange(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	fake, random := kafkatest.StartFake(t, tieredFake()), rand.New(rand.NewPCG(54, 1))
 	draw := func() int64 { return 86_400_000 * (1 + random.Int64N(3)) }

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
@@ -112,6 +113,7 @@ func (c lossCase) onlyRelaxes() bool {
 // No record is deleted without consent and a warning with at least the amount. A warning without a loss is possible,
 // because Kafka deletes whole segments. KAFKASTORAGE_CASES sets the number of random changes.
 func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
+	testenv.SkipShort(t)
 	cases := tftest.CasesOr(12)
 
 	c, random, rounds := freshReal(t, realTiered), rand.New(rand.NewPCG(28, 0)), int64(0)
@@ -188,6 +190,7 @@ func TestRealLoss_NeedsConsentAndIsReported(t *testing.T) {
 
 // Each topic has 200 small records and then 30 large ones, so that their average size would understate the loss.
 func TestRealLoss_NamesConsumerGroups(t *testing.T) {
+	testenv.SkipShort(t)
 	const read, all = 20, 230
 	c, rounds := freshReal(t, realTiered), int64(0)
 	c.create(kafkatest.RealTopic{Name: "sentinel", Partitions: 1, Settings: map[string]string{"retention.ms": "1"}})
@@ -237,6 +240,7 @@ func TestRealLoss_NamesConsumerGroups(t *testing.T) {
 }
 
 func TestRealLoss_NamesStreamsGroups(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshReal(t, realTiered)
 	w := tftest.WithProvider(t, plainKafka(c))
 	w.Converge(topic("input", 2, ""))
@@ -248,6 +252,7 @@ func TestRealLoss_NamesStreamsGroups(t *testing.T) {
 
 // The state is as an earlier release left it, because only the next refresh records that a consent is used up.
 func TestRealLoss_UsedConsentKeepsRecords(t *testing.T) {
+	testenv.SkipShort(t)
 	c, rounds := freshReal(t, realTiered), int64(0)
 	c.create(kafkatest.RealTopic{Name: "sentinel", Partitions: 1, Settings: map[string]string{"retention.ms": "1"}})
 	w := tftest.WithProvider(t, protected(c))

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -66,11 +67,13 @@ data "kafkastorage_retention_timeline" "this" {
 `
 
 func TestRealModule_PassesTerraformTest(t *testing.T) {
+	testenv.SkipShort(t)
 	passTerraformTest(t, tftest.NewWorkspace(t, ""), "")
 }
 
 // From Terraform 1.13 on, one process then serves all runs.
 func TestRealModule_PassesWithAProviderBlock(t *testing.T) {
+	testenv.SkipShort(t)
 	w := tftest.NewWorkspace(t, "")
 	w.UseNewest()
 	passTerraformTest(t, w, "provider \"kafkastorage\" {}\n").Contains(t, titleOneByOne)

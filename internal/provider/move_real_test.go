@@ -19,6 +19,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -88,6 +89,7 @@ var movedSettings = []map[string]string{
 
 // The guide's command writes the moved blocks for all supported providers.
 func TestRealMove_PlansClean(t *testing.T) {
+	testenv.SkipShort(t)
 	const each = 20
 	c := freshReal(t, realTiered)
 	w := tftest.WithProvider(t, plainKafka(c))
@@ -179,6 +181,7 @@ func kafkaACLState(instances map[string]map[string]string) map[string]string {
 }
 
 func TestRealMove_ACLModuleSharedByTwoStates(t *testing.T) {
+	testenv.SkipShort(t)
 	const variables = "variable \"name\" {}\nvariable \"consumes\" {}\n"
 	c := freshSecure(t)
 	examples := blocksOf(docs("guides/migrating.md"), "hcl")

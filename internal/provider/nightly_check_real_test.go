@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -32,6 +33,7 @@ func innocent(perDay float64) history {
 }
 
 func TestRealNightlyCheck_NamesANewTopicHoursAhead(t *testing.T) {
+	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 100, "")
 	c.write(innocent(6))
 	values, _ := nightly(w)
@@ -51,6 +53,7 @@ func TestRealNightlyCheck_NamesANewTopicHoursAhead(t *testing.T) {
 }
 
 func TestRealNightlyCheck_NamesARiseOfHalfADay(t *testing.T) {
+	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 100, "")
 	ages := slices.Concat(hourly(7 * 24)[:6*24+12], kafkatest.Every(time.Hour/10, 120))
 	c.write(history{name: "clicks", partitions: 3, retention: 7 * oneDay, perDay: 6, ages: ages})
@@ -63,6 +66,7 @@ func TestRealNightlyCheck_NamesARiseOfHalfADay(t *testing.T) {
 }
 
 func TestRealNightlyCheck_NamesWhatHasFilledADisk(t *testing.T) {
+	testenv.SkipShort(t)
 	for name, policy := range map[string]string{"loaded": "delete", "profiles": "compact"} {
 		c, w := withDisksOf(t, 100, "")
 		c.write(innocent(4.2))
@@ -79,6 +83,7 @@ func TestRealNightlyCheck_NamesWhatHasFilledADisk(t *testing.T) {
 }
 
 func TestRealNightlyCheck_SaysThatMonthsAreLeft(t *testing.T) {
+	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 366, "")
 	c.write(history{name: "events", partitions: 1, retention: 10 * oneYear, perDay: 1, ages: hourly(7 * 24)})
 
@@ -89,6 +94,7 @@ func TestRealNightlyCheck_SaysThatMonthsAreLeft(t *testing.T) {
 
 // Each topic keeps a week, and has a month of records.
 func TestRealNightlyCheck_NamesTheCureForAFutureTimestamp(t *testing.T) {
+	testenv.SkipShort(t)
 	for _, position := range []int{0, 2} {
 		c, w := withDisksOf(t, 1000, "")
 		c.write(history{
@@ -108,6 +114,7 @@ func TestRealNightlyCheck_NamesTheCureForAFutureTimestamp(t *testing.T) {
 }
 
 func TestRealNightlyCheck_NamesATopicThatRetentionSkips(t *testing.T) {
+	testenv.SkipShort(t)
 	c := dedicatedReal(t, kafkatest.RealOptions{Config: map[string]string{"log.initial.task.delay.ms": "3600000"}})
 	c.create(kafkatest.RealTopic{Name: "stuck"})
 	c.do(func(ctx context.Context) error {
@@ -119,6 +126,7 @@ func TestRealNightlyCheck_NamesATopicThatRetentionSkips(t *testing.T) {
 }
 
 func TestRealNightlyCheck_SaysWhatIsNotTopics(t *testing.T) {
+	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 200, "")
 	c.Relay.SetDisks(200*mebibyte, 168*mebibyte)
 	c.write(innocent(1.1))
@@ -129,6 +137,7 @@ func TestRealNightlyCheck_SaysWhatIsNotTopics(t *testing.T) {
 }
 
 func TestRealNightlyCheck_ChecksABudgetLikeADisk(t *testing.T) {
+	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 0, "")
 	c.write(history{name: "orders", partitions: 1, retention: 30 * oneDay, perDay: 1, ages: hourly(7 * 24)})
 
@@ -143,6 +152,7 @@ func TestRealNightlyCheck_ChecksABudgetLikeADisk(t *testing.T) {
 }
 
 func TestRealNightlyCheck_NamesWhatThePrincipalCannotSee(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "foreign"})
 	c.Produce(t, "foreign", 3, 1000)

@@ -13,11 +13,13 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // Without any one of the guide's ACLs, the plan must print the command that grants it.
 func TestRealPermissions_GuideIsSufficientAndMinimal(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "orders", Partitions: 1}) // belongs to another team
 	guide := must(kafkatest.ParseGrants(docs("guides/permissions.md")))

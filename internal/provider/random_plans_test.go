@@ -15,6 +15,7 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // topicSpec has a topic's partitions, replication factor, retention.ms and retention.bytes.
@@ -107,7 +108,8 @@ func (a topicSpec) settings() map[string]string {
 }
 
 // Terraform plans topics concurrently and in any order. The result must depend only on their sum.
-func TestRandomPlans_MatchOracle_Slow(t *testing.T) {
+func TestRandomPlans_MatchOracle(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Setenv("KAFKASTORAGE_CAPACITY_BYTES", fmt.Sprint(diskBytes))
 	const clusters, plans = 10, 30
 	rejections := 0

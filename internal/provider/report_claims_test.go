@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -61,9 +62,7 @@ type reportCase struct {
 // expectReports applies a configuration once, and plans each case against it.
 func expectReports(t *testing.T, applied, tainted string, cases []reportCase) {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("runs many plans")
-	}
+	testenv.SkipShort(t)
 
 	fake := sandboxCluster(t)
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "adopt_existing = true"))

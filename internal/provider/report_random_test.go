@@ -16,6 +16,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -23,9 +24,7 @@ import (
 // reviewer would, and compares it with Terraform's plan and with what has happened to the cluster.
 func TestReport_FirstLineOfRandomPlansIsTrue(t *testing.T) {
 	t.Parallel()
-	if testing.Short() {
-		t.Skip("plans and applies many times")
-	}
+	testenv.SkipShort(t)
 
 	const plansPerCluster = 3
 	platforms := append(platform.All(), platform.Kafka, platform.MSK) // these two have the most kinds of changes

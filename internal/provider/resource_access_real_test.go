@@ -22,10 +22,12 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 func TestRealAccess_DataSourceAgreesWithTheAuthorizer(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	topics := []string{"a", "ab", "abc", "b", `c`, "ca"}
 	for _, topic := range topics {
@@ -87,6 +89,7 @@ func TestRealAccess_DataSourceAgreesWithTheAuthorizer(t *testing.T) {
 }
 
 func TestRealAccess_Lifecycle(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserRoot, ""))
 	w.Converge(tftest.Access("t", "User:writer", `
@@ -117,6 +120,7 @@ func TestRealAccess_Lifecycle(t *testing.T) {
 }
 
 func TestRealAccess_DocumentedPermissions(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	grants := must(kafkatest.ParseGrants(docs("guides/permissions.md")))["access"]
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
@@ -133,6 +137,7 @@ func TestRealAccess_DocumentedPermissions(t *testing.T) {
 }
 
 func TestRealAccess_LockOut(t *testing.T) {
+	testenv.SkipShort(t)
 	const lockedOut = "Terraform would lock itself out"
 	c := freshSecure(t)
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"Alter", "DescribeConfigs"}})
@@ -151,6 +156,7 @@ func TestRealAccess_LockOut(t *testing.T) {
 }
 
 func TestRealAccess_DefaultAllow(t *testing.T) {
+	testenv.SkipShort(t)
 	real := dedicatedReal(t, kafkatest.RealOptions{
 		Security: true, Config: map[string]string{"allow.everyone.if.no.acl.found": "true"},
 	})
@@ -219,6 +225,7 @@ func TestRealAccess_DefaultAllow(t *testing.T) {
 
 // KRaft lets a principal with All on the cluster delete any topic.
 func TestRealAccess_ClusterAllOverridesATopicDeny(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	tftest.WithProvider(t, plainKafka(c)).ApplyConfig(
 		tftest.Access("allow", "User:writer", "cluster = [\"all\"]\n  topics = { all = [\"*\"] }") +
@@ -232,6 +239,7 @@ func TestRealAccess_ClusterAllOverridesATopicDeny(t *testing.T) {
 
 // The controller rejects a request with more than 10,000 ACLs.
 func TestRealAccess_CreatesManyACLs(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	config := conn.Config{Servers: strings.Split(c.Bootstrap(), ",")}
 	connect := func() *kafka.Client { return must(kafka.New(config, kafka.Options{})) }

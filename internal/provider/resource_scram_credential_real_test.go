@@ -11,12 +11,14 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // A connected producer is unaffected by a password rotation. During a rename, there is never a moment without a
 // credential or a quota.
 func TestRealScramCredential_ChangesWithoutInterruption(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "t", Partitions: 1})
 	c.SetGrants(t, "orders", kafkatest.Grant{Operations: []string{"Write"}, TopicPrefix: "t"})
@@ -79,6 +81,7 @@ func (c secureCluster) during(again func(context.Context) error, run func()) (ti
 }
 
 func TestRealScramCredential_PlanFindsMissingPermissions(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 	describes := kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}}
@@ -103,6 +106,7 @@ func TestRealScramCredential_PlanFindsMissingPermissions(t *testing.T) {
 }
 
 func TestRealScramCredential_RenameAndDestroyEndAuthentication(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	w := tftest.WithProvider(t, plainKafka(c))
 	auditor := kafkatest.NewSASLAuditor(t, c.Address(kafkatest.ListenerSASL))

@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -49,6 +50,7 @@ func (c realCluster) expectAllRecords() {
 
 // All records must stay readable while the settings move between resources, until disabling is explicitly allowed.
 func TestRealTiered_DeletesRemoteDataOnlyWithConsent(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshReal(t, realTiered)
 	w := tftest.WithProvider(t, plainKafka(c))
 	own := configured(smallSegments)
@@ -79,6 +81,7 @@ func TestRealTiered_DeletesRemoteDataOnlyWithConsent(t *testing.T) {
 // Each resource sends its own request, the topic first, and Kafka validates them separately. One plan can therefore
 // raise both limits, but not lower both.
 func TestRealTiered_BothLimitsChangeInOnePlan(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshReal(t, realTiered)
 	w := tftest.WithProvider(t, plainKafka(c))
 	limits := func(total, local int) string {
@@ -122,6 +125,7 @@ var rejectedTopic = regexp.MustCompile(`Error: [^"]*? with kafkastorage_topic\.(
 
 // Offline validation must reject exactly what the brokers of each version reject.
 func TestRealTiered_RulesMatchEachKafkaVersion(t *testing.T) {
+	testenv.SkipShort(t)
 	for i, release := range kafkatest.RealVersions() {
 		t.Run(release, func(t *testing.T) {
 			start, options := freshReal, realTiered

@@ -22,6 +22,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/provider"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/server"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -118,7 +119,8 @@ func outcomeOf(report string) outcome {
 
 // The plans create topics and change retentions, half of them against a budget, which may exclude the new topic. They
 // have no other diagnostics than those of the storage limit, which are all that the data source knows.
-func TestRandomPlans_ReportsAgreeWithResources_Slow(t *testing.T) {
+func TestRandomPlans_ReportsAgreeWithResources(t *testing.T) {
+	testenv.SkipShort(t)
 	file := reportFile(filepath.Join(t.TempDir(), "report.md"))
 	t.Setenv("KAFKASTORAGE_REPORT_FILE", string(file))
 	t.Setenv("KAFKASTORAGE_ADVICE", "false")

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -136,6 +137,7 @@ func TestSuggestions_UseMostOfALittleRoom(t *testing.T) {
 }
 
 func TestSuggestions_WorkWhenFollowed(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	platforms := []string{"kafka", "event_streams", "msk", "msk_express", "apsaramq"}
 	enforcements := []string{"strict", "error", "warn"}

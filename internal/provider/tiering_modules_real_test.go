@@ -8,14 +8,17 @@ package provider_test
 import (
 	"testing"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 func TestRealTiered_SwitchOffSendsOnlyFalse(t *testing.T) {
+	testenv.SkipShort(t)
 	expectSwitchOff(t, freshReal(t, realTiered))
 }
 
 func TestRealZooKeeper_TieringSwitchOffSendsOnlyFalse(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshZooKeeper(t).realCluster
 	if !c.AtLeast(3, 0) { // the setting does not exist yet
 		w := tftest.WithProvider(t, plainKafka(c))

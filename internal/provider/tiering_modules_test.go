@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -111,6 +112,7 @@ func (m tieringModule) String() string {
 
 // The judge only reads Terraform's output and the cluster.
 func TestTieringModules_SettleInOneApply(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	const edits = 4
 	for seed := range uint64(tftest.CasesOr(16) / edits) {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -33,6 +34,7 @@ func threeProcesses(t *testing.T) (*kafkatest.Separate, *tftest.Workspace, strin
 
 // KAFKASTORAGE_CASES sets the number of plans.
 func TestRealUnhealthyBroker_CrashFailsNoPlan(t *testing.T) {
+	testenv.SkipShort(t)
 	cluster, w, applied := threeProcesses(t)
 	cluster.Follower(t).Kill()
 
@@ -46,6 +48,7 @@ func TestRealUnhealthyBroker_CrashFailsNoPlan(t *testing.T) {
 
 // The other brokers forward the request for the defaults to the frozen node, and wait for it for 30 seconds.
 func TestRealUnhealthyBroker_FrozenControllerFailsNoUnchangedPlan(t *testing.T) {
+	testenv.SkipShort(t)
 	cluster, w, _ := threeProcesses(t)
 	if err := cluster.ActiveController(t).Signal(syscall.SIGSTOP); err != nil {
 		t.Fatal(err)

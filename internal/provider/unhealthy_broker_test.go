@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -26,7 +27,8 @@ func withUnhealthyBroker(t *testing.T, arguments string) (*kafkatest.Fake, *tfte
 }
 
 // KAFKASTORAGE_CASES sets the number of rounds.
-func TestUnhealthyBroker_IsWaitedForOncePerProcess_Slow(t *testing.T) {
+func TestUnhealthyBroker_IsWaitedForOncePerProcess(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	fake, w, broker := withUnhealthyBroker(t, "")
 	configuration := topic("t", 6, "replication_factor = 3") + tftest.UserQuota("q", "a", 1, "")

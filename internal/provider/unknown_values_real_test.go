@@ -11,11 +11,13 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
 // Replacing the tiered storage resource would delete the remote tier, which has 180 of the 200 records.
 func TestRealTiered_KeyRotationKeepsRemoteRecords(t *testing.T) {
+	testenv.SkipShort(t)
 	const records = 200
 	c := freshReal(t, realTiered)
 	module := func(key, days int) string {

@@ -16,6 +16,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -120,6 +121,7 @@ func plannedActions(result tftest.Result) map[string]string {
 // Each edit is planned with a known provider configuration and references to names. It is then applied with an unknown
 // configuration, references to IDs, or both.
 func TestUnknownValues_ChangeNoAction(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	random, names := rand.New(rand.NewPCG(1, 2)), slices.Sorted(maps.Keys(serviceInputs))

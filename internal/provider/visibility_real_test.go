@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -21,6 +22,7 @@ var teamGrants = []kafkatest.Grant{
 
 // Kafka silently omits topics that a principal may not describe, so a total of the visible ones would be too low.
 func TestRealVisibility_HiddenTopicsBlockOnlyGrowth(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{
 		Name: "others", Partitions: 9, Settings: map[string]string{"retention.bytes": "1073741824"},
@@ -61,6 +63,7 @@ func TestRealVisibility_HiddenTopicsBlockOnlyGrowth(t *testing.T) {
 
 // The warning is as precise as the principal's permissions allow.
 func TestRealVisibility_DeletionReportsAmount(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	c.SetGrants(t, kafkatest.UserWriter, teamGrants...)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
@@ -81,6 +84,7 @@ func TestRealVisibility_DeletionReportsAmount(t *testing.T) {
 
 // The plan must also fail if the topic could be created but not read back.
 func TestRealVisibility_IncompletePermissionsFailPlan(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "other", Partitions: 1}) // keeps the credentials from being read-only
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))

@@ -15,6 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -29,9 +30,7 @@ type watched struct{ realCluster }
 
 func newWatched(t *testing.T) (watched, *tftest.Workspace) {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("it needs a cluster with tiered storage")
-	}
+	testenv.SkipShort(t)
 
 	c, w := withDisksOf(t, 100, "")
 	c.Relay.SetDisks(100*mebibyte, 50*mebibyte)

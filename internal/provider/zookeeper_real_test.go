@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -85,6 +86,7 @@ func securityObjects(c secureCluster) int {
 }
 
 func TestRealZooKeeper_AllResources(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshZooKeeper(t)
 	before := securityObjects(c)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserRoot, "storage_quota { capacity_bytes = 50000000000 }"))
@@ -119,6 +121,7 @@ func TestRealZooKeeper_AllResources(t *testing.T) {
 
 // Each change either fails the plan and names the version that it needs, or can be applied.
 func TestRealZooKeeper_PlanKnowsWhatTheVersionCanChange(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshZooKeeper(t)
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"All"}, TopicPrefix: "*"})
 	const offline = `plan_validation = "offline"`
@@ -146,6 +149,7 @@ func TestRealZooKeeper_PlanKnowsWhatTheVersionCanChange(t *testing.T) {
 }
 
 func TestRealZooKeeper_DataSources(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshZooKeeper(t)
 	w := startBusyTopic(c)
 
@@ -185,6 +189,7 @@ output "access" { value = jsonencode(data.kafkastorage_access.t) }
 
 // KAFKASTORAGE_CASES sets the number of replacements.
 func TestRealZooKeeper_ReplacesTopic(t *testing.T) {
+	testenv.SkipShort(t)
 	cases := tftest.CasesOr(2)
 
 	c := freshZooKeeper(t)
@@ -209,6 +214,7 @@ func TestRealZooKeeper_ReplacesTopic(t *testing.T) {
 }
 
 func TestRealZooKeeper_ReportsPendingDeletion(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshZooKeeper(t)
 	c.create(kafkatest.RealTopic{Name: "t", Partitions: 1, ReplicationFactor: 3})
 	restart := c.StopBroker(t, 3)
@@ -228,6 +234,7 @@ func TestRealZooKeeper_ReportsPendingDeletion(t *testing.T) {
 }
 
 func TestRealZooKeeper_KeepsTopicOfAnotherCluster(t *testing.T) {
+	testenv.SkipShort(t)
 	own := kafkatest.StartFake(t, kafkatest.FakeOptions{Version: "2.7"}) // so that the state has no topic ID
 	other := freshZooKeeper(t)
 	other.create(kafkatest.RealTopic{Name: "t", Partitions: 1, ReplicationFactor: 1})
@@ -242,6 +249,7 @@ func TestRealZooKeeper_KeepsTopicOfAnotherCluster(t *testing.T) {
 }
 
 func TestRealZooKeeper_RejectsTieredStorage(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshZooKeeper(t)
 	c.create(kafkatest.RealTopic{Name: "existing", Partitions: 1, ReplicationFactor: 1})
 	title, fix := "Kafka version does not support tiered storage", "3.6"
@@ -255,6 +263,7 @@ func TestRealZooKeeper_RejectsTieredStorage(t *testing.T) {
 }
 
 func TestRealZooKeeper_PlansWithReadOnlyCredentials(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshZooKeeper(t)
 	c.create(kafkatest.RealTopic{Name: "existing", Partitions: 1, ReplicationFactor: 1})
 	c.SetGrants(t, kafkatest.UserWriter,
@@ -269,6 +278,7 @@ func TestRealZooKeeper_PlansWithReadOnlyCredentials(t *testing.T) {
 }
 
 func TestRealZooKeeper_ReportsVersion(t *testing.T) {
+	testenv.SkipShort(t)
 	w := tftest.NewWorkspace(t, plainKafka(freshZooKeeper(t))+`
 data "kafkastorage_cluster" "this" {}
 output "version" { value = data.kafkastorage_cluster.this.version }
@@ -306,6 +316,7 @@ func startBusyTopic(c secureCluster) *tftest.Workspace {
 
 // Old brokers answer a request for the local start offset of an empty partition with -1 instead of an error.
 func TestRealZooKeeper_DeletedRecordsDoNotLowerThroughput(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshZooKeeper(t)
 	w := startBusyTopic(c)
 	c.AdvanceOffsets(t, "t", 1, 100_000)
@@ -323,6 +334,7 @@ output "remote" { value = one([for t in data.kafkastorage_disk_usage.all.topics 
 
 // Before 3.2, an unauthorized DescribeLogDirs request gets an empty list instead of an error.
 func TestRealZooKeeper_UnreadableDisksAreNotEmpty(t *testing.T) {
+	testenv.SkipShort(t)
 	c := freshZooKeeper(t)
 	w := startBusyTopic(c)
 	c.SetGrants(t, kafkatest.UserWriter,

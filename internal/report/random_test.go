@@ -24,6 +24,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/report"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
@@ -73,7 +74,8 @@ func randomPlan(r *rand.Rand) (p report.Plan, losing int) {
 	return p, losing
 }
 
-func TestMarkdown_IsBoundedAndCountsEveryLoss_Slow(t *testing.T) {
+func TestMarkdown_IsBoundedAndCountsEveryLoss(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	lossCount := regexp.MustCompile(`(?i)deletes? records in ([\d,]+)`)
 	omitted := regexp.MustCompile(`Not shown: ([\d,]+) more topic`)

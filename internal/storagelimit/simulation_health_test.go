@@ -8,10 +8,12 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // The fleet has every kind of cleanup, and weekends on half of its topics. Each disk averages 78%.
-func TestSimulation_ProblemsStayEmptyOnASteadyFleet_Slow(t *testing.T) {
+func TestSimulation_ProblemsStayEmptyOnASteadyFleet(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	const weeks = 4
 	r := rand.New(rand.NewPCG(53, 4))
@@ -48,7 +50,8 @@ func TestSimulation_ProblemsStayEmptyOnASteadyFleet_Slow(t *testing.T) {
 
 // Something makes one topic of a cluster grow, and all rates then stay as they are. A cluster counts if a disk really
 // exceeds its limit within four months, or is said to.
-func TestSimulation_HoursLeftMatchWhatHappens_Slow(t *testing.T) {
+func TestSimulation_HoursLeftMatchWhatHappens(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	even, cyclic := []workload{steady}, []workload{steady, dailyCycle, nightlyBatch, weeklyCycle}
 	for name, test := range map[string]struct {

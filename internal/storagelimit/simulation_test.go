@@ -19,6 +19,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 const (
@@ -30,7 +31,8 @@ const (
 // Sequences of random plans on random clusters. Every plan is also carried out on a copy of the cluster, whatever its
 // verdict, to see what really happens. It is then judged again on a copy whose evidence is damaged. KAFKASTORAGE_CASES
 // sets the number of sequences.
-func TestSimulation_VerdictsMatchWhatHappens_Slow(t *testing.T) {
+func TestSimulation_VerdictsMatchWhatHappens(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	sequences := casesOr(t, 150)
 

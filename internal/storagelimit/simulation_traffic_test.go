@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 const weekHours, pastHours, futureHours = 7 * 24, 14 * 24, 30 * 24
@@ -59,7 +60,8 @@ var events = []struct {
 // KAFKASTORAGE_TRAFFIC_FILE names a CSV file with one series in each line: a name, and the events of each hour from a
 // Monday at midnight on. Series whose names agree up to the first underscore count as one source. Without a
 // file, fewer plans run on generated counts.
-func TestSimulation_HourlyTraffic_Slow(t *testing.T) {
+func TestSimulation_HourlyTraffic(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	sources, plans, bounds := generateTraffic(), 400, generatedBounds
 	if file := os.Getenv("KAFKASTORAGE_TRAFFIC_FILE"); file != "" {

@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 const (
@@ -38,9 +39,7 @@ Indented rows have another retention. For harmless traffic, the disk is then res
 `
 
 func TestWorkloads_AreJudgedAsRecorded(t *testing.T) {
-	if testing.Short() {
-		t.Skip("it plans and checks 168 times for each of 200 rows")
-	}
+	testenv.SkipShort(t)
 	t.Parallel()
 
 	got := workloadLegend + tabulate("Ordinary weeks", ordinaryWeeks) +
