@@ -74,7 +74,7 @@ test-quick:
 
 # These packages share state between goroutines, or are called by those that do. GOFLAGS also puts the race detector
 # into the provider that the tests build for Terraform.
-test-race: export GOFLAGS := $(shell go env GOFLAGS) -race
+test-race: export GOFLAGS := $(shell go env GOFLAGS) -trimpath -race
 test-race: export GORACE := halt_on_error=1 atexit_sleep_ms=0
 test-race:
 	@.ci/terraform any .ci/test -tags= -short $(addprefix ./internal/,provider accounts kafka/... server report problem)

@@ -191,7 +191,7 @@ func projectOnApsaraMQ(topic plan.State, bytesPerSecond, limitPercent int64) int
 	)
 
 	ledger.Add(storagelimit.Proposal{Topic: "t", States: []plan.State{topic}, DeclaredRate: bytesPerSecond})
-	return ledger.Overview().Fills[0].WithPlan
+	return ledger.Overview(nil, storagelimit.NotReached).Fills[0].Peak
 }
 
 func TestTimeline_SaysIfTheServiceDoesNotAllowTheRetention(t *testing.T) {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -125,6 +126,7 @@ func TestDocs_Fleet(t *testing.T) {
 }
 
 func TestDocs_FleetErrors(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	f := newFleet(t, kafkatest.StartFake(t, tieredFake()))
 	f.shell(tftest.Success, "rm teams/payments.yaml; terraform init; ./each-team.sh terraform apply")
@@ -202,6 +204,7 @@ func TestDocs_QuickstartTest(t *testing.T) {
 }
 
 func TestDocs_FleetReportsDataLoss(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	f := newFleet(t, fake)

@@ -73,8 +73,8 @@ type reader struct {
 func (r *reader) startSandbox(commands string) {
 	shell := exec.Command("bash", "-ec", commands) //nolint:noctx // the cleanup interrupts it, as a reader would
 	// These build flags and settings reuse the build cache of the other tests.
-	shell.Env = append(os.Environ(), "MAKEFLAGS=-s PORT=0 flags=-buildvcs=false CGO_ENABLED= GOBIN="+r.home+
-		" PLUGIN_DIR="+filepath.Join(r.home, ".terraform.d", "plugins"))
+	shell.Env = append(os.Environ(), "MAKEFLAGS=-s PORT=0 flags=-buildvcs=false GOBIN="+r.home+
+		" CGO_ENABLED="+os.Getenv("CGO_ENABLED")+" PLUGIN_DIR="+filepath.Join(r.home, ".terraform.d", "plugins"))
 	shell.Dir, shell.Stderr, shell.SysProcAttr = root, r.t.Output(), &syscall.SysProcAttr{Setpgid: true}
 	lines := bufio.NewScanner(must(shell.StdoutPipe()))
 	if err := shell.Start(); err != nil {

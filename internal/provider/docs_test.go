@@ -75,7 +75,7 @@ var (
 	foreignTopic   = regexp.MustCompile(
 		`(?m)^(?:data "\w+"|resource "kafkastorage_topic_tiered_storage") "\w+" \{\n  (?:name|topic) += "([^"]+)"`,
 	)
-	namesResource    = regexp.MustCompile(`\b(kafkastorage_\w+)\.(\w+)`)
+	namesResource    = regexp.MustCompile(`[^.\w](kafkastorage_\w+)\.(\w+)`)
 	outputWithResult = regexp.MustCompile(`(?m)^output "(\w+)" \{\n  value = .* # (.+)\n\}`)
 )
 

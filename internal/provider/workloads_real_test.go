@@ -12,8 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/twmb/franz-go/pkg/kadm"
-
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
@@ -84,13 +82,14 @@ func (c watched) loses(amount float64) watched {
 
 func (c watched) isEmptied() watched {
 	c.t.Helper()
-	var ends kadm.Offsets
-	for partition := range int32(3) {
-		ends.AddOffset("watched", partition, -1, -1)
-	}
-
 	c.do(func(ctx context.Context) error {
-		_, err := c.Admin(c.t).DeleteRecords(ctx, ends)
+		admin := c.Admin(c.t)
+		ends, err := admin.ListEndOffsets(ctx, "watched")
+		if err != nil {
+			return err
+		}
+
+		_, err = admin.DeleteRecords(ctx, ends.Offsets())
 		return err
 	})
 	return c.loses(1.0 / watchedRecordsPerPercent)

@@ -62,7 +62,7 @@ var providerArguments = append([]argument{
 	},
 	{
 		"deletion_protection", kindBool, "",
-		"Whether deleting or replacing a topic fails, unless the topic has `deletion_protection = false`. Settings " +
+		"Default for the `deletion_protection` of topics, which stops their deletion or replacement. Settings " +
 			"that delete records need `data_loss_protection`. Default: `false`.",
 	},
 	{
