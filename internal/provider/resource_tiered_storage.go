@@ -147,6 +147,9 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 		return s.reporter.Unreachable(err)
 	}
 
+	handover := s.lockHandover(name)
+	defer handover.Unlock()
+
 	topic, err := s.client.Cluster.Reread(ctx, name)
 	if kafka.IsUnknownTopic(err) {
 		missing := problem.Errorf("topic", "Topic does not exist",
@@ -171,6 +174,7 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 		}
 		s.changes.RecordTopic(ctx, "changed the tiered settings of", name)
 	}
+	handover.isComplete = true
 
 	config.ID = config.Topic
 	if config.ReservedBytes.IsUnknown() || config.RemoteReservedBytes.IsUnknown() {

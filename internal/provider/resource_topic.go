@@ -186,7 +186,15 @@ func (r *topicResource) write(ctx context.Context, c *clusterInfo, change plan.C
 		assign := r.session.limiter.assigner(ctx, c, change)
 		return client.Replicas.SetReplicationFactor(ctx, name, step.ReplicationFactor, assign)
 	}
-	return client.Topics.Change(ctx, name, step.Settings)
+
+	handover := r.session.lockHandover(name)
+	defer handover.Unlock()
+
+	settings := handover.leftToTopic(step.Settings)
+	if settings.Empty() {
+		return nil
+	}
+	return client.Topics.Change(ctx, name, settings)
 }
 
 // Read refreshes the state from the snapshot.

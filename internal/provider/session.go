@@ -54,6 +54,8 @@ type session struct {
 
 	planned byTopic[planned]
 	pool    topicconfig.Pool[string] // for the settings in planned; only used during its updates
+
+	handovers sync.Map // a *handover by topic name
 }
 
 // planned is what the topic resource and the tiered storage resource have planned for one topic.

@@ -65,6 +65,27 @@ func TestTieredStorage_TakingOverNamesTheRemovedOverrides(t *testing.T) {
 	}
 }
 
+// Without a reference, Terraform applies the two resources in any order, or at once.
+func TestTieredStorage_TakesOverFromConfigInAnyOrder(t *testing.T) {
+	t.Parallel()
+	const local = "local_retention_ms = 86400000"
+	for order, module := range map[string]string{
+		"topic first":          topic("t", 1, "") + tiered(reference, local),
+		"tiered storage first": topic("t", 1, "depends_on = ["+tieredT+"]") + tiered(`"t"`, local),
+		"at once":              topic("t", 1, "") + tiered(`"t"`, local),
+	} {
+		t.Run(order, func(t *testing.T) {
+			fake := kafkatest.StartFake(t, tieredFake())
+			w := tftest.WithProvider(t, plainKafka(fake))
+			w.ApplyConfig(configured(`"remote.storage.enable" = false, "local.retention.ms" = 86400000`))
+
+			w.Converge(module)
+
+			expectOverrides(t, fake, "t", map[string]string{enableKey: "true", localKey: "86400000"})
+		})
+	}
+}
+
 // tieringModule is a topic whose tiering is set in its config, in a tiered storage resource, in both or nowhere.
 type tieringModule struct {
 	config map[string]string
