@@ -2,7 +2,8 @@
 # The tools (golangci-lint, gofumpt, tfplugindocs) are pinned in internal/tools/go.mod; Go builds
 # them on first use, which takes minutes, and keeps them in its cache.
 
-TOOL := go tool -modfile=internal/tools/go.mod
+TOOL_MODULE := -modfile=internal/tools/go.mod
+TOOL := go tool $(TOOL_MODULE)
 
 default: build
 
@@ -47,9 +48,10 @@ fmt:
 # golangci-lint runs go vet and gofumpt too. actionlint is not among the tools because it needs an older YAML module.
 lint:
 	$(TOOL) golangci-lint run
-	GOOS=darwin go vet -tags real ./...
-	GOOS=windows go vet -tags real ./...
+	go run $(TOOL_MODULE) -exec 'env GOOS=darwin GOFLAGS=-tags=real' internal/tools/vet/main.go ./...
+	go run $(TOOL_MODULE) -exec 'env GOOS=windows GOFLAGS=-tags=real' internal/tools/vet/main.go ./...
 	go vet .ci/report.go
+	go vet -C internal/tools ./...
 	go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 -shellcheck= -pyflakes= \
 		.github/workflows/*.yml examples/workflows/*.yml examples/fleet/.github/workflows/*.yml
 
@@ -82,12 +84,9 @@ test-race:
 # Runs the tests that depend on a version: on the oldest and newest Terraform, on OpenTofu, and on older Kafka.
 test-versions: test-oldest test-newest test-tofu test-tofu-1.11 test-kafka-2.2.1 test-kafka-2.4.1 test-kafka-3.6.2
 
-test-oldest test-newest: tests := -short -skip '^TestDocs|^TestConnection'
-test-tofu test-tofu-1.11: tests := \
-	-run '^TestFunction|^TestReservedStorage|^TestImport|^TestReportFile|^TestModule|^TestStorageLimit_Rejects|_Lifecycle$$'
-
+# The second command adds the real-broker tests in which Terraform's own features matter: moved and terraform test.
 test-oldest test-newest test-tofu test-tofu-1.11: test-%:
-	@.ci/terraform $* .ci/test -tags= $(tests) ./internal/provider ./internal/accounts
+	@.ci/terraform $* .ci/test -tags= -short ./internal/provider ./internal/accounts
 	@.ci/terraform $* .ci/test -run '^TestRealMove|^TestRealModule' ./internal/provider
 
 # Any Kafka version that supports ZooKeeper works here. `make test-slow` runs the same tests on 2.8.

@@ -37,16 +37,16 @@ func newFleet(t *testing.T, fake *kafkatest.Fake) fleet {
 	w := copyExample(t, "fleet")
 	// Modules require terraform init, which requires an installed provider.
 	mirror := t.TempDir()
-	version := filepath.Join(mirror, "registry.terraform.io/kafkastorage/kafkastorage/0.0.1")
-	if err := os.MkdirAll(version, 0o700); err != nil {
-		t.Fatal(err)
-	}
+	for _, host := range []string{"registry.terraform.io", "registry.opentofu.org"} {
+		version := filepath.Join(mirror, host, "kafkastorage/kafkastorage/0.0.1")
+		if err := os.MkdirAll(version, 0o700); err != nil {
+			t.Fatal(err)
+		}
 
-	if err := os.Symlink(
-		must(tftest.ProviderDir()),
-		filepath.Join(version, runtime.GOOS+"_"+runtime.GOARCH),
-	); err != nil {
-		t.Fatal(err)
+		platform := filepath.Join(version, runtime.GOOS+"_"+runtime.GOARCH)
+		if err := os.Symlink(must(tftest.ProviderDir()), platform); err != nil {
+			t.Fatal(err)
+		}
 	}
 
 	rc := fmt.Appendf(nil, "provider_installation {\n  filesystem_mirror {\n    path = %q\n  }\n}\n", mirror)

@@ -90,7 +90,7 @@ func (r *reader) startSandbox(commands string) {
 
 	for !strings.Contains(r.seen, "Ctrl-C") {
 		if !lines.Scan() {
-			r.t.Fatalf("the sandbox has ended:\n%s", r.seen)
+			r.t.Fatalf("the sandbox has ended (read error: %v):\n%s", lines.Err(), r.seen)
 		}
 		r.seen += lines.Text() + "\n"
 	}

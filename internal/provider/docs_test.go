@@ -55,6 +55,8 @@ func blockWith(page, text string) string {
 
 // writeExample writes a configuration that points at the fake cluster, adding required_providers if it is missing.
 func writeExample(w *tftest.Workspace, fake *kafkatest.Fake, text string) {
+	skipUnsupported(w.T, text)
+
 	servers := `"` + strings.ReplaceAll(fake.Bootstrap(), ",", `","`) + `"`
 	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], w.Env["KAFKASTORAGE_TLS_ENABLED"] = fake.Bootstrap(), "false"
 	text = strings.ReplaceAll(text, `"kafka.example.com:9093"`, servers)
@@ -63,6 +65,14 @@ func writeExample(w *tftest.Workspace, fake *kafkatest.Fake, text string) {
 	}
 	if err := os.WriteFile(filepath.Join(w.Dir, "main.tf"), []byte(text), 0o600); err != nil {
 		w.T.Fatal(err)
+	}
+}
+
+// skipUnsupported skips an example with an ephemeral variable on a Terraform that has no write-only arguments.
+func skipUnsupported(t *testing.T, example string) {
+	t.Helper()
+	if strings.Contains(example, "ephemeral") {
+		tftest.SkipBelow(t, "1.11.0")
 	}
 }
 
@@ -99,6 +109,8 @@ func TestDocs_EveryBlockWorks(t *testing.T) {
 	for _, block := range sorted {
 		t.Run(blocks[block], func(t *testing.T) {
 			t.Parallel()
+			skipUnsupported(t, block)
+
 			switch {
 			case listsTopics.MatchString(block):
 				checkListBlocks(t, block)
