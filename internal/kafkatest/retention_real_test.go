@@ -90,6 +90,7 @@ func observe(
 		delete(initial, "remote.storage.enable")
 	}
 	must(t, admin.Create(ctx, RealTopic{Name: topic, Settings: initial}))
+	real.Settle(t)
 
 	// The rate varies on a busy machine, so it is averaged over exactly the records that determine when the first
 	// segment expires: those in it and, with size-based retention, those that must follow it.
