@@ -92,6 +92,7 @@ func (f fleet) report() tftest.Result {
 
 // Runs the README's commands and every pipeline step except posting the comment.
 func TestDocs_Fleet(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "payments.refunds", 3, map[string]string{"retention.bytes": "1073741824", "retention.ms": "-1"})

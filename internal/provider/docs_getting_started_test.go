@@ -31,6 +31,7 @@ var (
 // Follows the guide from top to bottom, with an empty home directory and no CLI configuration. Each output must be in
 // that of the commands before it, character by character.
 func TestDocs_GettingStarted(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	testenv.RequireTerraform(t)
 	testenv.RequireTools(t, "bash", "make")

@@ -92,6 +92,7 @@ var (
 // Applies every example and code block, and expects an empty plan afterwards. TestDemo covers the quickstart, and
 // TestDocs_Fleet the fleet example.
 func TestDocs_EveryBlockWorks(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	blocks := map[string]string{} // source location by content
 	for _, page := range pages() {
@@ -314,9 +315,7 @@ func TestDocs_Pipeline(t *testing.T) {
 func TestDocs_Policy(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
-	if os.Getenv("CI") != "true" {
-		t.Skip("only CI builds the Open Policy Agent, which takes minutes")
-	}
+	testenv.Require(t, "install the Open Policy Agent, or let .ci/run get it", "opa")
 
 	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, tieredFake())))
 	page := docs("guides/policies.md")
@@ -347,9 +346,7 @@ this plan adds 132460314624 bytes of reserved storage, more than 107374182400
 		_, plan, _ := strings.Cut(w.MustRun(tftest.Success, "show", "-json", "saved").Text, "{")
 		w.WriteFiles(map[string]string{"plan.json": fmt.Sprintf(test.input, "{"+plan)})
 
-		// The version suffix keeps OPA out of go.mod, and -p=1 leaves CPU time for parallel tests.
-		const program = "go run -p=1 github.com/open-policy-agent/opa@v1.22.4 "
-		opa := exec.CommandContext(t.Context(), "sh", "-c", program+command)
+		opa := exec.CommandContext(t.Context(), "sh", "-c", "opa "+command)
 		opa.Dir, opa.Stderr = w.Dir, t.Output()
 		denied, err := opa.Output()
 		if string(denied) != test.denied || (err != nil) != (test.denied != "") {

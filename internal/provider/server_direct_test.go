@@ -20,6 +20,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/provider"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // serverPair sends each call to the provider's server and to the plain framework, and compares the responses.
@@ -162,6 +163,7 @@ func (p *serverPair) refresh(
 }
 
 func TestServer_DirectCallsAgreeWithTheFramework(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	const topics = 600
 

@@ -17,6 +17,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -73,6 +74,7 @@ func startFleet(t *testing.T) (fake *kafkatest.Fake, sizes map[string]int64, imp
 // Existing topics cause no warnings, typical new topics pass while there is room, and nearly full disks only block
 // growth.
 func TestMeasured_FleetWithTimeBasedRetention(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	fake, sizes, imports, fleet := startFleet(t)
 	const total = 2_800_000_000_000

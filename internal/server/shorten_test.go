@@ -8,9 +8,12 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf8"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 func TestShorten(t *testing.T) {
+	testenv.SkipShort(t)
 	t.Parallel()
 	name := strings.Repeat("n", 249)
 	if usual := fmt.Sprintf("Topics %q and %q collide with %s.", name, name, name); shorten(usual) != usual {
