@@ -189,27 +189,34 @@ func TestConnection_OneCauseGetsOneReadableError(t *testing.T) {
 		return providerBlock(fake.Bootstrap(),
 			fmt.Sprintf("sasl {\nmechanism = \"plain\"\nusername = \"admin\"\npassword = %q\n}", password))
 	}
-	resources := func(topics, accounts int) string {
-		count := fmt.Sprintf("count = %d\n", accounts)
-		return topicAt("t", "t${count.index}", 1, fmt.Sprint("count = ", topics)) +
-			tftest.ScramUser("u", "u${count.index}", "512", count+`password = "a-secret"`) +
-			tftest.UserQuota("q", "u${count.index}", 1, count) +
-			tftest.Access("a", "User:u${count.index}", count+tftest.ReadTopics("t"))
+	resources := func(count int) string {
+		return topicAt("t", "t${count.index}", 1, fmt.Sprint("count = ", count)) +
+			tftest.ScramUser("u", "u${count.index}", "512", "count = 2\npassword = \"a-secret\"") +
+			tftest.UserQuota("q", "u${count.index}", 1, "count = 2") +
+			tftest.Access("a", "User:u${count.index}", "count = 2\n"+tftest.ReadTopics("t"))
 	}
 	const title = "Error: Kafka closed the connection" // as the fake does for a wrong password
 	w := tftest.WithProvider(t, login("right"))
-	w.ApplyConfig(resources(45, 2))
+	w.ApplyConfig(resources(45))
 
 	w.Header = login("wrong")
-	w.Write(resources(45, 2))
+	w.Write(resources(45))
 	if got := w.Plan(tftest.Failure); got.Count("Error:") != 1 || got.Count(title) != 1 || got.Count("will be") > 0 {
 		t.Errorf("want one error and no change:\n%s", got.Text)
 	}
 
-	// Each block has one instance, because Terraform 1.15 shows equal errors of a block only once.
+	// Each resource has its own block, because Terraform 1.15 shows equal errors of a block only once.
+	var blocks string
+	for _, name := range []string{"a", "b"} {
+		blocks += topic(name+"1", 1, "") + topic(name+"2", 1, "") +
+			tftest.ScramUser(name, name, "512", `password = "a-secret"`) +
+			tftest.UserQuota(name, name, 1, "") +
+			tftest.Access(name, "User:"+name, tftest.ReadTopics("t"))
+	}
+
 	fresh := tftest.WithProvider(t, login("wrong"))
-	got := fresh.ExpectError(resources(1, 1), strings.TrimPrefix(title, "Error: "))
-	if got.Count(title) != 4 || got.Count(`with SASL PLAIN as "admin"`) != 4 {
-		t.Errorf("want the cause in four errors:\n%s", got.Text)
+	got := fresh.ExpectError(blocks, strings.TrimPrefix(title, "Error: "))
+	if got.Count(title) != 10 || got.Count(`with SASL PLAIN as "admin"`) != 10 {
+		t.Errorf("want the cause in ten errors:\n%s", got.Text)
 	}
 }
