@@ -23,7 +23,7 @@ jobs:
           path: .provider
       - uses: actions/setup-go@v7
         with:
-          go-version: 1.26.8
+          go-version: 1.26.10
           cache-dependency-path: .provider/go.sum # caches the modules and the build
       - uses: hashicorp/setup-terraform@v4
       - run: make -C .provider install

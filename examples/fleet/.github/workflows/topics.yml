@@ -33,7 +33,7 @@ jobs:
           path: .provider
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version: 1.26.8
+          go-version: 1.26.10
           cache-dependency-path: .provider/go.sum # caches the modules and the build
       - run: make -C .provider install
 
