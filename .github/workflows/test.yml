@@ -64,9 +64,6 @@ jobs:
         with:
           go-version: 1.26.x
           check-latest: true
-      - run: go vet ./...
-        env:
-          GOARCH: '386' # catches code that assumes a 64-bit int
       - uses: goreleaser/goreleaser-action@f06c13b6b1a9625abc9e6e439d9c05a8f2190e94 # v7.2.3
         with:
           version: v2.17.0

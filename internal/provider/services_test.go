@@ -127,7 +127,7 @@ func TestApsaraMQ_ReplicatedTopicHasLocalStorage(t *testing.T) {
 	fake := kafkatest.StartFake(t, tieredFake())
 	fake.CreateTopic(t, "orders", 18, map[string]string{"retention.ms": "43200000"})
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 20 << 30})
-	w := limitedWorkspace(t, fake, "apsaramq", fmt.Sprint("capacity_bytes = ", 60<<30))
+	w := limitedWorkspace(t, fake, "apsaramq", fmt.Sprint("capacity_bytes = ", int64(60<<30)))
 
 	w.ExpectPlan(topic("orders", 36, "throughput_bytes_per_second = 10000\n"+`config = { "retention.ms" = 43200000 }`),
 		"1 to add").Omits(t, titleMayRunOut)

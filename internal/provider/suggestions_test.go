@@ -32,14 +32,14 @@ func (s sizedTopic) String() string {
 		fmt.Sprintf("throughput_bytes_per_second = %s\n  config = %s", s.rate, must(json.Marshal(s.config))))
 }
 
-func (s sizedTopic) with(key string, value int) sizedTopic {
+func (s sizedTopic) with(key string, value int64) sizedTopic {
 	if key == "partitions" {
-		s.partitions = value
+		s.partitions = int(value)
 		return s
 	}
 
 	s.config = maps.Clone(s.config)
-	s.config[key] = strconv.Itoa(value)
+	s.config[key] = strconv.FormatInt(value, 10)
 	return s
 }
 
@@ -98,7 +98,7 @@ func followSuggestions(w *tftest.Workspace, wanted sizedTopic) int {
 	for _, option := range options {
 		followed, doubled := wanted, wanted
 		for _, setting := range suggestedSetting.FindAllStringSubmatch(option, -1) {
-			key, value := setting[1], must(strconv.Atoi(setting[2]))
+			key, value := setting[1], must(strconv.ParseInt(setting[2], 10, 64))
 			followed, doubled = followed.with(key, value), doubled.with(key, 2*value+1)
 		}
 
@@ -167,12 +167,12 @@ func randomCluster(t *testing.T, random *rand.Rand, platform string) *kafkatest.
 
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "logs", 12, nil)
-	fake.CreateTopic(t, "other", 12, map[string]string{"retention.bytes": fmt.Sprint((1 + random.IntN(210)) << 30)})
+	fake.CreateTopic(t, "other", 12, map[string]string{"retention.bytes": fmt.Sprint((1 + random.Int64N(210)) << 30)})
 	return fake
 }
 
 func randomLimit(random *rand.Rand, platform string) string {
-	budget := fmt.Sprint("capacity_bytes = ", 3<<40)
+	budget := fmt.Sprint("capacity_bytes = ", int64(3<<40))
 	switch platform {
 	case "event_streams", "msk_express":
 		return budget
@@ -193,7 +193,7 @@ func randomLargeTopic(random *rand.Rand, platform string) sizedTopic {
 	}
 
 	if platform != "apsaramq" && random.IntN(3) > 0 {
-		wanted = wanted.with("retention.bytes", oneOf(random, 50, 200, 2000)<<30)
+		wanted = wanted.with("retention.bytes", oneOf[int64](random, 50, 200, 2000)<<30)
 	}
 	if (platform == "kafka" || platform == "msk") && random.IntN(3) == 0 {
 		wanted.config[enableKey] = "true"
