@@ -30,20 +30,18 @@ type reportModel struct {
 	replaced []string
 }
 
-func anyOf[T any](r *rand.Rand, values ...T) T { return values[r.IntN(len(values))] }
-
 // edited returns a copy with a few changes that the platform supports.
 func (m reportModel) edited(r *rand.Rand, p platform.Platform) reportModel {
 	next := reportModel{
 		topics: maps.Clone(m.topics), allowed: maps.Clone(m.allowed), denied: maps.Clone(m.denied),
 		passwords: maps.Clone(m.passwords), quotas: maps.Clone(m.quotas),
 	}
-	for _, i := range r.Perm(6)[:anyOf(r, 0, 1, 1, 2, 3)] {
+	for _, i := range r.Perm(6)[:oneOf(r, 0, 1, 1, 2, 3)] {
 		next.editTopic(r, p, fmt.Sprint("topic", i))
 	}
 
 	edit := func(address string, values map[string]string, value string) {
-		user := anyOf(r, "ann", "bob")
+		user := oneOf(r, "ann", "bob")
 		switch r.IntN(14) {
 		case 0, 1:
 			delete(values, user)
@@ -55,13 +53,13 @@ func (m reportModel) edited(r *rand.Rand, p platform.Platform) reportModel {
 			next.replaced = append(next.replaced, "-replace="+address+user)
 		}
 	}
-	edit("kafkastorage_client_quota.", next.quotas, anyOf(r, "1000", "2000"))
+	edit("kafkastorage_client_quota.", next.quotas, oneOf(r, "1000", "2000"))
 	if p.InsteadOfACLs == "" {
-		edit("kafkastorage_access.allow_", next.allowed, anyOf(r, "a", "b"))
-		edit("kafkastorage_access.deny_", next.denied, anyOf(r, "c", "d"))
+		edit("kafkastorage_access.allow_", next.allowed, oneOf(r, "a", "b"))
+		edit("kafkastorage_access.deny_", next.denied, oneOf(r, "c", "d"))
 	}
 	if p.InsteadOfUsers == "" {
-		edit("kafkastorage_scram_credential.", next.passwords, anyOf(r, "secret-1", "secret-2"))
+		edit("kafkastorage_scram_credential.", next.passwords, oneOf(r, "secret-1", "secret-2"))
 	}
 
 	if r.IntN(12) == 0 {
@@ -72,7 +70,7 @@ func (m reportModel) edited(r *rand.Rand, p platform.Platform) reportModel {
 
 func (m *reportModel) editTopic(r *rand.Rand, p platform.Platform, name string) {
 	t, exists := m.topics[name]
-	rate, limit := anyOf[int64](r, 0, 50_000, 400_000, 3_000_000), anyOf[int64](r, 0, 8, 16, 150)
+	rate, limit := oneOf[int64](r, 0, 50_000, 400_000, 3_000_000), oneOf[int64](r, 0, 8, 16, 150)
 	if !p.HasSizeLimits {
 		limit = 0
 	}
@@ -100,7 +98,7 @@ func (m *reportModel) editTopic(r *rand.Rand, p platform.Platform, name string) 
 	case choice <= 8 && p.Tiers != nil:
 		t.localDays = (t.localDays + 2) % 3
 	default:
-		t.days = anyOf[int64](r, 3, 4, 10, 20, 40)
+		t.days = oneOf[int64](r, 3, 4, 10, 20, 40)
 		if r.IntN(6) == 0 {
 			m.unknown = "kafkastorage_topic." + name
 		}

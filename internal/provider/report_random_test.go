@@ -76,7 +76,7 @@ func newReportedCluster(t *testing.T, r *rand.Rand, p platform.Platform) *report
 
 	var limitGiB int64
 	if !p.HasDisks {
-		limitGiB = anyOf[int64](r, 0, 24, 24)
+		limitGiB = oneOf[int64](r, 0, 24, 24)
 	}
 
 	var topics []kafkatest.FakeTraffic
@@ -107,12 +107,12 @@ func randomQuota(r *rand.Rand, p platform.Platform) string {
 	case r.IntN(12) == 0:
 		return ""
 	case p.HasDisks:
-		budget = anyOf(r, "", "", budget, budget+"\naccounting = \"measured\"")
+		budget = oneOf(r, "", "", budget, budget+"\naccounting = \"measured\"")
 	case !p.Reservation.CountsReplicas:
 		budget = "capacity_bytes = 1099511627776"
 	}
 	return fmt.Sprintf("storage_quota {\nlimit_percent = 85\nenforcement = %q\n%s\n}",
-		anyOf(r, "error", "error", "warn"), budget)
+		oneOf(r, "error", "error", "warn"), budget)
 }
 
 func (c *reportedCluster) write(m reportModel, step int, provider string) {
