@@ -10,7 +10,10 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
@@ -123,6 +126,50 @@ func TestClient_SilentBootstrapServerHidesNoOtherBroker(t *testing.T) {
 	})
 }
 
+// lateWriter sends at once, but returns a second later from each write after the handshake.
+type lateWriter struct {
+	net.Conn
+	writes int
+}
+
+func (c *lateWriter) Write(p []byte) (int, error) {
+	n, err := c.Conn.Write(p)
+	if c.writes++; c.writes > 1 {
+		time.Sleep(time.Second)
+	}
+	return n, err
+}
+
+// When the second bootstrap server responds, the client closes the connection on which it is writing to the first. That
+// request never gets a response, although the broker is healthy.
+func TestClient_RequestOnAClosedConnectionMakesNoBrokerSilent(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "old", 6, nil)
+		servers := strings.Split(fake.Bootstrap(), ",")
+		fake.Disturb(t, kafkatest.Disturbance{Broker: servers[1], How: kafkatest.Delay, By: time.Millisecond, Times: 1})
+
+		var dials atomic.Int32
+		client := over(t, 30*time.Second, func(ctx context.Context, network, address string) (net.Conn, error) {
+			socket, err := fake.Dial(ctx, network, address)
+			if err == nil && address == servers[0] && dials.Add(1) == 1 {
+				return &lateWriter{Conn: socket}, nil
+			}
+			return socket, err
+		}, servers[:2]...)
+
+		ctx := deadline(t, time.Hour)
+		if _, err := client.Cluster.Snapshot(ctx); err != nil {
+			t.Fatal(err)
+		}
+		time.Sleep(10 * time.Second) // longer than the client waits for a response
+
+		if disks, err := client.Usage.Disks(ctx); err != nil || len(disks.Unresponsive) > 0 {
+			t.Errorf("%v are unresponsive: %v", disks.Unresponsive, err)
+		}
+	})
+}
+
 // The quota request waits behind a search on each connection, for longer than the client's patience.
 func TestClient_BrokerThatSearchesIsNotSilent(t *testing.T) {
 	t.Parallel()
@@ -150,6 +197,33 @@ func TestClient_BrokerThatSearchesIsNotSilent(t *testing.T) {
 			if p.Failure != nil {
 				t.Errorf("partition %d: %v", id, p.Failure)
 			}
+		}
+	})
+}
+
+// CreateTopics has a connection of its own. After that one is lost, a request on the other still waits behind a search.
+func TestClient_LostConnectionMakesNoBusyBrokerSilent(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		connection, err := conn.New(conn.Config{Servers: strings.Split(fake.Bootstrap(), ","), Dial: fake.Dial})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(connection.Close)
+		broker, ctx := connection.Library().Broker(0), deadline(t, time.Hour)
+
+		fake.Disturb(t, kafkatest.Disturbance{Request: "ListOffsets", How: kafkatest.Stall, By: 9 * time.Second})
+		go func() { _, _ = broker.Request(ctx, kmsg.NewPtrListOffsetsRequest()) }()
+		synctest.Wait()
+
+		fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", How: kafkatest.CutBefore})
+		if _, err := broker.Request(ctx, kmsg.NewPtrCreateTopicsRequest()); err == nil {
+			t.Fatal("the connection was not lost")
+		}
+		synctest.Wait()
+
+		if _, err := broker.Request(ctx, conn.OnlyBrokers()); err != nil {
+			t.Error(err)
 		}
 	})
 }

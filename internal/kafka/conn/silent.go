@@ -79,13 +79,9 @@ func (s *silentBrokers) watch(dial dialFunc) dialFunc {
 	}
 }
 
-// OnBrokerWrite is called by the client library after it has sent a request. A broker handles the requests of a
-// connection in order, so one that is busy with a search or a forwarded request of ours is not silent.
-func (s *silentBrokers) OnBrokerWrite(meta kgo.BrokerMetadata, key int16, _ int, _, _ time.Duration, err error) {
-	if err != nil {
-		return
-	}
-
+// OnBrokerWrite is called by the client library after it has tried to send a request. A broker handles the requests of
+// a connection in order, so one that is busy with a search or a forwarded request of ours is not silent.
+func (s *silentBrokers) OnBrokerWrite(meta kgo.BrokerMetadata, key int16, _ int, _, _ time.Duration, _ error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
@@ -96,8 +92,9 @@ func (s *silentBrokers) OnBrokerWrite(meta kgo.BrokerMetadata, key int16, _ int,
 	s.pending[meta] = append(s.pending[meta], request)
 }
 
-// OnBrokerRead is called by the client library after it has read a response.
-func (s *silentBrokers) OnBrokerRead(meta kgo.BrokerMetadata, key int16, _ int, _, _ time.Duration, _ error) {
+// OnBrokerE2E is called by the client library once after each OnBrokerWrite, however the request ends. No other hook
+// is: a request on a closed connection is never read, and its write can be reported after the disconnection.
+func (s *silentBrokers) OnBrokerE2E(meta kgo.BrokerMetadata, key int16, _ kgo.BrokerE2E) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
@@ -109,14 +106,9 @@ func (s *silentBrokers) OnBrokerRead(meta kgo.BrokerMetadata, key int16, _ int, 
 }
 
 // OnBrokerDisconnect is called by the client library when it closes a connection.
-func (s *silentBrokers) OnBrokerDisconnect(meta kgo.BrokerMetadata, conn net.Conn) {
+func (s *silentBrokers) OnBrokerDisconnect(_ kgo.BrokerMetadata, conn net.Conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-
-	for _, request := range s.pending[meta] {
-		request.stop()
-	}
-	delete(s.pending, meta)
 	delete(s.open, conn)
 }
 
