@@ -19,13 +19,21 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
+	"github.com/hashicorp/terraform-plugin-testing/helper/resource"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-func TestMain(m *testing.M) { tftest.Main(func() int { return kafkatest.Main(m) }) }
+func TestMain(m *testing.M) {
+	// By default, terraform-plugin-testing also serves the provider in the legacy namespace, which OpenTofu rejects.
+	if err := os.Setenv(resource.EnvTfAccProviderNamespace, "hashicorp"); err != nil {
+		panic(err)
+	}
+
+	tftest.Main(func() int { return kafkatest.Main(m) })
+}
 
 var tieredFake = kafkatest.TieredFake
 
