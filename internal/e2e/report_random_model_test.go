@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"slices"
 	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
@@ -109,6 +110,12 @@ func (m *reportModel) editTopic(r *rand.Rand, p platform.Platform, name string) 
 		if r.IntN(6) == 0 {
 			m.unknown = "kafkastorage_topic." + name
 		}
+	}
+
+	// ApsaraMQ gives a new topic the retention of the instance, but the fake would apply a shorter one.
+	isNew := !exists || slices.Contains(m.replaced, "-replace=kafkastorage_topic."+name)
+	if isNew && p.Name == platform.ApsaraMQ.Name {
+		t.days = 7
 	}
 	m.topics[name] = t
 }

@@ -41,7 +41,7 @@ func TestReport_FirstLineOfRandomPlansIsTrue(t *testing.T) {
 }
 
 // reportedCluster has three disks of 1 TiB, and four topics that each get 18 GiB a day, one of them only on
-// three days of the week.
+// every second day.
 type reportedCluster struct {
 	*tftest.Workspace
 	random   *rand.Rand
@@ -91,7 +91,9 @@ func newReportedCluster(t *testing.T, r *rand.Rand, p platform.Platform) *report
 			StoredBytes: 7 * 18 << 30, BytesPerDay: 18 << 30, LastDayBytes: 18 << 30,
 		})
 	}
-	topics[3].IdleDays, topics[3].StoredBytes = []int{0, 2, 4, 6}, 3*18<<30
+
+	idleDays := oneOf(r, []int{0, 2, 4, 6}, []int{1, 3, 5})
+	topics[3].IdleDays, topics[3].StoredBytes = idleDays, int64(7-len(idleDays))*18<<30
 	if err := fake.SimulateTraffic(1<<40, topics); err != nil {
 		t.Fatal(err)
 	}

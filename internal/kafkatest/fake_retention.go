@@ -31,11 +31,17 @@ func (f *Fake) ApplyRetention() (lost []string) {
 		if overrides["cleanup.policy"] == "compact" { // every record has its own key
 			continue
 		}
-		if kept := t.kept(overrides["retention.ms"], overrides["retention.bytes"]); kept < t.StoredBytes {
-			t.StoredBytes, lost = kept, append(lost, t.Topic)
-		}
+
+		before := t.StoredBytes + t.RemoteBytes
+		total := t.kept(before, overrides["retention.ms"], overrides["retention.bytes"])
+		t.StoredBytes, t.RemoteBytes = min(t.StoredBytes, total), 0
 		if overrides["remote.storage.enable"] == "true" {
-			t.StoredBytes = t.kept(overrides["local.retention.ms"], overrides["local.retention.bytes"])
+			t.StoredBytes = t.kept(t.StoredBytes, overrides["local.retention.ms"], overrides["local.retention.bytes"])
+			t.RemoteBytes = total - t.StoredBytes
+		}
+
+		if t.StoredBytes+t.RemoteBytes < before {
+			lost = append(lost, t.Topic)
 		}
 		next.topics[id] = t
 	}
@@ -44,9 +50,9 @@ func (f *Fake) ApplyRetention() (lost []string) {
 	return lost
 }
 
-// kept returns the bytes within a retention. A limit that is missing or negative keeps everything.
-func (t FakeTraffic) kept(ms, bytes string) int64 {
-	kept := t.StoredBytes
+// kept returns the stored bytes within a retention. A limit that is missing or negative keeps everything.
+func (t FakeTraffic) kept(stored int64, ms, bytes string) int64 {
+	kept := stored
 	if limit, err := strconv.ParseInt(ms, 10, 64); err == nil && limit >= 0 {
 		kept = min(kept, t.writtenWithin(time.Duration(limit)*time.Millisecond))
 	}
