@@ -17,6 +17,7 @@
 // replicas become), booking.go (what the topic counts), demand.go (where it counts) and constraint.go (the verdict).
 //
 // [CheckHealth] is the nightly check. It assumes even traffic, so cycles make it less exact. In
-// TestSimulation_HoursLeftMatchWhatHappens, the time left is within 20% for 104 of 105 steady clusters, for 91 of 107
-// in which the other topics have cycles, and for 78 of 108 in which the growing topic can have one too.
+// TestSimulation_HoursLeftMatchWhatHappens with KAFKASTORAGE_CASES=5000, the time left is within 20% for 2,296 of 2,327
+// steady clusters, for 2,135 of 2,502 in which the other topics have cycles, and for 1,685 of 2,445 in which the
+// growing topic can have one too.
 package storagelimit

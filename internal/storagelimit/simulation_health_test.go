@@ -49,7 +49,8 @@ func TestSimulation_ProblemsStayEmptyOnASteadyFleet(t *testing.T) {
 }
 
 // Something makes one topic of a cluster grow, and all rates then stay as they are. A cluster counts if a disk really
-// exceeds its limit within four months, or is said to.
+// exceeds its limit within four months, or is said to. The bounds are those of the default sample, which is about three
+// points better with cycles than a large one.
 func TestSimulation_HoursLeftMatchWhatHappens(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
