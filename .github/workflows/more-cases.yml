@@ -20,6 +20,7 @@ jobs:
         include:
           - { package: e2e, cases: 100 }
           - { package: accounts, cases: 126 }
+          # Known failures: in sequences 2221 and 4649, damaged evidence hides an overfill outside the blind spots.
           - { package: storagelimit, cases: 5000 }
     env:
       KAFKASTORAGE_CASES: ${{ matrix.cases }}
