@@ -140,10 +140,13 @@ func foldedTable[T any](head string, items []T, rowOf func(T, int) string, count
 	const (
 		unfolded = 8   // one or two more are not worth a fold
 		frame    = 500 // for the heads, the fold and the counts
+
+		fewestLines = 3
+		mostLines   = fewestLines * 256 // dividing by four must end at fewestLines
 	)
 
 	var rows []string
-	for lines := 3 << 8; lines >= 3 && len(rows) < len(items); lines /= 4 {
+	for lines := mostLines; lines >= fewestLines && len(rows) < len(items); lines /= 4 {
 		rows = nil
 		left := bytes - frame
 		for _, item := range items {
