@@ -4,7 +4,9 @@
 package e2e_test
 
 import (
+	"encoding/base64"
 	"encoding/json"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -65,6 +67,41 @@ func TestReleases_UsedConsentStaysUsed(t *testing.T) {
 	state := strings.Replace(readText(filepath.Join(folder, "state.json")), applied, raised, 1)
 	w.WriteFiles(map[string]string{"terraform.tfstate": state})
 	w.Plan(tftest.Failure).Contains(t, "which is used up", `"604800000 #3"`)
+}
+
+// A failed apply saves what its plan has told Delete. A later Delete must not take such a note for that of its own plan.
+func TestReleases_NotesForDeleteOnlyHoldForTheirPlan(t *testing.T) {
+	t.Parallel()
+	folder := glob("internal/e2e/testdata/releases/768844b")[0]
+	fake := kafkatest.StartFake(t, tieredFake())
+	w := tftest.NewWorkspace(t, "")
+	writeExample(w, fake, readText(filepath.Join(folder, "main.tf")))
+	restoreCluster(t, w, fake, folder)
+
+	notes := map[string]map[string][]byte{
+		topicKind: {"planned_contents": []byte(`"empty"`)},
+		"kafkastorage_topic_tiered_storage": {
+			"kept_tiering": []byte(`"shop.orders"`), "shown_remote_loss": []byte(`"shop.orders"`),
+		},
+	}
+	var state map[string]any
+	must(0, json.Unmarshal([]byte(readText(filepath.Join(folder, "state.json"))), &state))
+	for _, resource := range state["resources"].([]any) {
+		resource := resource.(map[string]any)
+		instance, private := resource["instances"].([]any)[0].(map[string]any), map[string][]byte{}
+		if encoded, hasPrivate := instance["private"].(string); hasPrivate {
+			must(0, json.Unmarshal(must(base64.StdEncoding.DecodeString(encoded)), &private))
+		}
+		maps.Copy(private, notes[resource["type"].(string)])
+		instance["private"] = must(json.Marshal(private))
+	}
+	w.WriteFiles(map[string]string{"terraform.tfstate": string(must(json.Marshal(state)))})
+
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
+	w.Destroy(tftest.Success, "-target=kafkastorage_topic_tiered_storage.orders")
+	if enabled := fake.Overrides("shop.orders")[enableKey]; enabled != "false" {
+		t.Errorf("%s is %q after the destroy", enableKey, enabled)
+	}
 }
 
 // releasedAttributes are the state attributes from which topics are restored.
