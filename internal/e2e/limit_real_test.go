@@ -6,8 +6,12 @@
 package e2e_test
 
 import (
+	"fmt"
 	"math/big"
+	"os"
+	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
@@ -108,4 +112,47 @@ func TestRealStorageLimit_TeamUsesDefaultReplicationFactor(t *testing.T) {
 func TestRealStorageLimit_DescribesTheWholePlan(t *testing.T) {
 	testenv.SkipShort(t)
 	expectLargestTopicNamed(t, freshReal(t, realService))
+}
+
+// Each disk has 100 MiB, and each of the 15 topics gets half a MiB a day. Fourteen days would be 105 MiB.
+func TestRealStorageLimit_SuggestsAModuleDefaultThatKeepsAllRecords(t *testing.T) {
+	testenv.SkipShort(t)
+	const topics, records = 15, 60
+	c, w := withDisksOf(t, 100, "adopt_existing = true")
+	for i := range topics {
+		c.write(history{
+			name: fmt.Sprint("t", i), partitions: 1, retention: 72 * time.Hour, perDay: 0.5, ages: hourly(records),
+		})
+	}
+	c.create(kafkatest.RealTopic{Name: "sentinel", Partitions: 1, Settings: map[string]string{retentionMs: "1"}})
+
+	must(0, os.Mkdir(filepath.Join(w.Dir, "topic"), 0o700))
+	setDefault := func(ms int64) {
+		w.WriteFiles(map[string]string{"topic/main.tf": tftest.RequiredProviders +
+			fmt.Sprintf("variable \"name\" {}\nvariable \"retention_ms\" { default = %d }\n", ms) +
+			topicAt("t", "${var.name}", 1, `config = { "retention.ms" = var.retention_ms, "segment.bytes" = 1048576 }`)})
+	}
+	root := fmt.Sprintf("module \"t\" {\n  source = \"./topic\"\n  count = %d\n  name = \"t${count.index}\"\n}\n", topics)
+	setDefault(3 * dayMs)
+	w.Write(root)
+	w.MustRun(tftest.Success, "get")
+	w.Converge(root)
+
+	setDefault(14 * dayMs)
+	rejected := expectRejection(w, root, topics, "on the 15 growing topics that exceed it")
+	suggested := valuesIn(valueSentence.FindString(rejected.Detail))[retentionMs]
+	if suggested < 7*dayMs {
+		t.Errorf("the suggestion is less than half of what was asked for: %s", rejected.Detail)
+	}
+
+	setDefault(suggested)
+	w.Converge(root)
+	c.awaitRetentionCheck(new(int64))
+	for i := range topics {
+		name := fmt.Sprint("t", i)
+		c.expectOverrides(name, map[string]string{retentionMs: fmt.Sprint(suggested), "segment.bytes": "1048576"})
+		if read := c.ConsumeAll(t, name); read != records {
+			t.Errorf("%s has %d records", name, read)
+		}
+	}
 }

@@ -73,7 +73,7 @@ func busyCluster(t *testing.T, otherGiB int64) *kafkatest.Fake {
 }
 
 var (
-	suggestionSentence = regexp.MustCompile(`To fit, set (.*?)\.(?: |$)`)
+	suggestionSentence = regexp.MustCompile(`(?:To fit, set|at most) ("?[a-z._]+"? = .*?)\.(?: |$)`)
 	suggestedSetting   = regexp.MustCompile(`([a-z.]+)"? = "?(\d+)`)
 )
 

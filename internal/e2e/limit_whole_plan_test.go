@@ -58,23 +58,23 @@ func TestWholePlan_NamesTheTopicThatAddsMost(t *testing.T) {
 	expectLargestTopicNamed(t, kafkatest.StartFake(t, kafkatest.EventStreamsFake()))
 }
 
-func TestWholePlan_SaysThatNoSingleTopicCanFixIt(t *testing.T) {
+func TestWholePlan_CapsAllTopicsIfNoneIsTheCause(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	w := tftest.WithProvider(t, eventStreams(fake, 100<<30, "limit_percent = 85"))
 	w.Write(manyTopics("t", 100, keepsBytes(1<<30)))
 	report := reportTo(w)
+	const capped = "(320.0 MiB) on the 100 new topics that exceed it" // with a segment and indexes, 852 of 870 MiB
 
 	for enforcement, code := range map[string]int{"error": tftest.Failure, "warn": tftest.Changes} {
 		w.Env["KAFKASTORAGE_ENFORCEMENT"] = enforcement
 		got := w.Plan(code)
 
 		skipIfIncomplete(t, got, 100)
-		got.Contains(t, "need 155.8 GiB", "The plan must shrink by 70.8 GiB", `adding the most: "t0" 1.5 GiB, "t1"`)
-		got.Omits(t, "To fit")
+		got.Contains(t, "need 155.8 GiB", capped, `adding the most: "t0" 1.5 GiB, "t1"`)
 	}
-	tftest.Result{Text: readText(string(report))}.Contains(t, "The plan must shrink by 70.8 GiB")
+	tftest.Result{Text: readText(string(report))}.Contains(t, capped)
 }
 
 func TestWholePlan_CountsTieredStorageResources(t *testing.T) {
@@ -94,7 +94,7 @@ func TestWholePlan_CountsTieredStorageResources(t *testing.T) {
 
 	skipIfIncomplete(t, got, 20)
 	got.Contains(t, `Topic "t7" adds the most`)
-	suggested := regexp.MustCompile(`"local.retention.bytes" = "(\d+)"`).FindStringSubmatch(got.Flat())
+	suggested := regexp.MustCompile(`local_retention_bytes = (\d+) \(`).FindStringSubmatch(got.Flat())
 	if suggested == nil {
 		t.Fatal("no local retention was suggested")
 	}

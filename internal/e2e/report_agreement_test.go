@@ -4,6 +4,10 @@
 package e2e_test
 
 import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -23,11 +27,11 @@ func TestReport_AgreesWithTheWarnings(t *testing.T) {
 		{ // 600 + 12 × 101 GiB of 1,024
 			name: "a size limit without a rate", provider: onDisks, omits: []string{"Fits"},
 			planned: applied + keptFor("new", 7, `"retention.bytes" = 107374182400`, "replication_factor = 3"),
-			want:    []string{"**Passes with a storage warning.**", "may reach 177% (limit", "broker 0 to 177%"},
+			want:    []string{"**Passes with a storage warning.** In the worst case", "broker 0 to 177%. 1 topic"},
 		},
 		{ // 309 + 8 × 141 + 12 GiB
 			name: "a higher rate", provider: onDisks, planned: keptFor("logs", 8, "", "") + orders + payments(""),
-			want: []string{"may reach 142% (limit", "broker 0 to 142%"}, omits: []string{"Fits"},
+			want: []string{"broker 0 to 142%. 1 topic"}, omits: []string{"Fits"},
 		},
 		{ // 600 + 7 × 30 GiB
 			name: "compaction frees nothing", provider: onDisks, want: []string{"from 59% to 80%"},
@@ -169,5 +173,94 @@ func TestReport_SearchesAShrinkingTopicOnce(t *testing.T) {
 	reportTo(w)
 	if with := requests(); with != without {
 		t.Errorf("%d requests with a report, and %d without", with, without)
+	}
+}
+
+// The first line has the limit and the figure of the error or warning, and no other.
+func TestReport_RepeatsTheMessage(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	const replicas = "replication_factor = 3\n"
+	large := topic("new", 3, replicas+keepsBytes(300<<30))
+	fake := sandboxCluster(t)
+
+	for _, test := range []struct {
+		name, platform, quota, planned string
+		changed                        int
+		line, elsewhere, omits         []string
+	}{
+		{
+			name: "a partition limit", quota: "max_partitions = 40", planned: topic("new", 30, ""),
+			line: []string{"**Rejected: does not fit.** With topic `new`, the topics would have 60 partitions", "is 40."},
+		},
+		{ // each guess is 1% of a disk
+			name: "guessed sizes", quota: "limit_percent = 65", planned: manyTopics("new", 8, replicas), changed: 8,
+			line:      []string{"This plan would fill broker 0 to 67%", "above the limit of 65%"},
+			elsewhere: []string{"| +30.7 GiB (a guess) |"}, omits: []string{"not checked", "figures omit"},
+		},
+		{
+			name: "a guess that passes", planned: topic("new", 1, replicas), omits: []string{"figures omit", "Fits"},
+			line: []string{"**Storage was only guessed** for 1 topic", "With the guessed sizes, the fullest disk"},
+		},
+		{ // 600 + 7 × 70.4 + 12 GiB are 107.9%
+			name: "an ordinary rejection", planned: keptFor("new", 7, "", replicas+"throughput_bytes_per_second = 875000"),
+			line: []string{"Topic `new` at 854.4 KiB/s would fill broker 0 to 108%. The limit is 85%. 1 topic would change.\n"},
+		},
+		{ // 600 + 3 × 301 GiB
+			name: "a worst case", planned: large,
+			line: []string{"**Passes with a storage warning.** In the worst case, the plan so far fills broker 0 to 147%."},
+		},
+		{
+			name: "a worst case above the limit", quota: "limit_percent = 55", planned: large,
+			line:      []string{"to be 60% full. The limit is 55%.", "fills broker 0 to 147%."},
+			elsewhere: []string{"Warning: " + titleMayRunOut},
+		},
+		{
+			name: "a warning about a guess", platform: "apsaramq", planned: topic("new", 700, ""),
+			line: []string{"\n**Passes with a storage warning.** In the worst case"},
+		},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			w := limitedWorkspace(t, fake, cmp.Or(test.platform, "kafka"), test.quota)
+			file := reportTo(w)
+			rejections(w, test.planned, test.changed)
+
+			report := file.take()
+			line := "\n" + regexp.MustCompile(`(?m)^[^#\n].*`).FindString(report.Text) + "\n"
+			t.Log(line)
+			for _, want := range test.line {
+				if !strings.Contains(line, want) || strings.Contains(line, "may reach") {
+					t.Errorf("the first line does not say %q: %s", want, line)
+				}
+			}
+			report.Contains(t, test.elsewhere...)
+			report.Omits(t, test.omits...)
+		})
+	}
+}
+
+// The disks are 44% full. In its seven days, the topic would grow to 1,575 GiB.
+func TestReport_TellsAForecastFromToday(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	if err := fake.SimulateTraffic(1<<40, []kafkatest.FakeTraffic{{
+		Topic: "young", Partitions: 12, Retention: 7 * 24 * time.Hour,
+		StoredBytes: 450 << 30, LastDayBytes: 225 << 30, BytesPerDay: 225 << 30,
+	}}); err != nil {
+		t.Fatal(err)
+	}
+	w := limitedWorkspace(t, fake, "kafka")
+	file := reportTo(w)
+
+	for gibibytes, want := range map[int64][]string{
+		53: {"ends a forecast excess.", "The forecast for the fullest disk goes from 155% to 63%"},
+		90: {"**Passes, but storage is expected to exceed the limit.**", "The forecast for the fullest disk goes"},
+	} {
+		w.ExpectPlan(keptFor("young", 7, fmt.Sprint(`"retention.bytes" = `, gibibytes<<30), ""), "1 to add")
+
+		report := file.take()
+		report.Contains(t, want...)
+		report.Omits(t, "above the limit", "freed")
 	}
 }

@@ -135,12 +135,12 @@ func TestReport_ShowsTheResult(t *testing.T) {
 		{ // 5 MB/s for 7 days are 2,816 GiB
 			name: "a declared rate", provider: onDisks,
 			planned: keptFor("logs", 7, "", "throughput_bytes_per_second = 5000000"),
-			want:    []string{"**Passes, but exceeds the limit.**", "from 59% to 306% (limit 85%)", "| +7.4 TiB |"},
+			want:    []string{"**Passes, but exceeds the limit.**", "would fill broker 0 to 306%. The limit is 85%.", "| +7.4 TiB |"},
 		},
 		{
 			name: "a small plan", provider: "storage_quota { limit_percent = 50 }",
 			planned: logs + keptFor("new", 1, "", "throughput_bytes_per_second = 10"),
-			want:    []string{"**Passes, but exceeds the limit.**", "stays at 59% (limit 50%)"},
+			want:    []string{"**Passes, but exceeds the limit.**", "to be 59% full. The limit is 50%."},
 		},
 		{ // 12 × (101 GiB + 202 indexes of 10 MiB) = 1,236 GiB
 			name: "a first size limit", provider: inBudget,

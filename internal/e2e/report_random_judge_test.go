@@ -34,6 +34,14 @@ func (l firstLine) number(pattern string) int {
 	return int(parseFigure(match[1]))
 }
 
+// messageFigure matches the figure in the first sentence of an error or warning about storage.
+const messageFigure = `fills? (?:broker \d|the budget) to [\d,]+%|to be [\d,]+% full|needs? [\d.,]+ [kmgt]ib`
+
+// repeatsFigureOf reports whether the line has the first such figure of Terraform's output, if that has one.
+func (l firstLine) repeatsFigureOf(messages tftest.Result) bool {
+	return strings.Contains(string(l), regexp.MustCompile(messageFigure).FindString(strings.ToLower(messages.Flat())))
+}
+
 func parseFigure(text string) float64 {
 	return must(strconv.ParseFloat(strings.ReplaceAll(text, ",", ""), 64))
 }
@@ -123,8 +131,8 @@ func (f appliedFacts) judgeStorage(t *testing.T, line firstLine) {
 	switch {
 	case line.says("fits") && (!f.hasLimit || f.after.least > 85),
 		line.says("no more storage") && f.after.least > f.before.least+0.001,
-		line.says("the limit") && max(f.before.most, f.after.most) < 85 && !line.says("may reach"),
-		isComplete && afterwards < f.after.least-1 && !line.says("only what is known"):
+		line.says("the limit") && max(f.before.most, f.after.most) < 85 && !line.says(messageFigure),
+		isComplete && afterwards < f.after.least-1 && !line.says("only what is known|guessed sizes"):
 		t.Errorf("the topics needed %+v and now need %+v, but the report says: %s", f.before, f.after, line)
 	}
 }
@@ -135,14 +143,13 @@ func judgeWarnings(t *testing.T, line firstLine, planned tftest.Result) {
 	planned.Text = regexp.MustCompile(`(?ms)^Warning: .*`).FindString(planned.Text) // the outputs quote older ones
 	warnings := firstLine(strings.ToLower(planned.Flat()))
 	aboutStorage := warnings.says(`warning: (storage|topic growth|topic has no size|new size|replaced topic|disk)`)
-	highest := max(line.number("may reach N%"), line.number(`(?:% to|stays at) N%`))
 
 	switch {
 	case line == "":
 	case aboutStorage && line.says("fits"),
 		warnings.says("topic growth is unknown") && !line.says("not checked"),
 		warnings.says("warning: (records|topic with data)") && line.says(deniesLoss),
-		warnings.number(`fills? (?:broker \d|the budget) to N%`) > highest && !line.says("exceeds the limit"):
+		!line.repeatsFigureOf(planned):
 		t.Errorf("the report says: %s\n%s", line, planned.Text)
 	}
 }

@@ -150,6 +150,9 @@ func (c *reportedCluster) play(step int) {
 		if line.says("does not fit") != (planned.Count("Error: "+titleLimit) > 0) || line.says("fits|"+deniesLoss) {
 			c.T.Errorf("the rejection has another cause:\n%s", planned.Text)
 		}
+		if _, errors, _ := strings.Cut(planned.Text, "Error: "); !line.repeatsFigureOf(tftest.Result{Text: errors}) {
+			c.T.Errorf("the report has another figure:\n%s", planned.Text)
+		}
 		return
 	}
 

@@ -63,6 +63,8 @@ type Problem struct {
 	Title string
 	// Detail has at most 12 lines. It names the topic and states the fix early.
 	Detail string
+	// Headline is the beginning of the detail, if that names a limit and a figure. A report repeats it.
+	Headline string
 	// Bypass says how to apply in spite of an error. It is not shown if the problem becomes a warning.
 	Bypass string
 

@@ -69,6 +69,9 @@ func (d *reservedStorageDataSource) Read(
 		proposals = append(proposals, storagelimit.ProposalOf(&c.Cluster, change, nil))
 		ledger.Add(proposals[len(proposals)-1])
 	}
+	for _, name := range model.ReleasedTopics {
+		ledger.Add(storagelimit.Proposal{Topic: name, Deletes: true})
+	}
 
 	// The diagnostics, the report and limit_exceeded all come from this one judgment.
 	judged := d.judge(ctx, c, ledger, proposals)

@@ -151,6 +151,7 @@ func (p *topicPlanner) planDestroy(ctx context.Context) {
 	p.result.IsDeleted = true
 	if p.report(p.session.guard.checkDelete(ctx, p.cluster, p.state)) {
 		p.session.planned.update(p.state.name(), func(both *planned) { both.isDeleted = true })
+		p.session.limiter.noteDeletion(p.state.name())
 		p.planDeletion(ctx, p.state.name())
 	}
 }

@@ -33,7 +33,7 @@ type storageLimiter struct {
 	isReported bool
 
 	mu      sync.Mutex
-	waiting []storagelimit.Proposal // planned before the ledger was needed
+	waiting []storagelimit.Proposal // not booked yet, because nothing has needed them
 	ledger  *storagelimit.Ledger
 	checks  *storageCheck // of that ledger
 	// noDisks tells the report why that ledger has no measurements, if it has none.
@@ -85,7 +85,7 @@ func (l *storageLimiter) checkTieredStorage(
 	ctx context.Context, c *clusterInfo, name string, topic *plan.Change, tiers plan.TieredStorageChange,
 ) []problem.Problem {
 	_, states := c.States(name, topic, &tiers)
-	planned := storagelimit.Proposal{Topic: name, States: states}
+	planned := storagelimit.Proposal{Topic: name, States: states, HasTierResource: true}
 	if l.settings.LimitUnknown {
 		return l.deferToApply(types.StringValue(name), planned.MayGrow(&c.Cluster))
 	}
@@ -98,6 +98,13 @@ func (l *storageLimiter) checkDeclaredRate(ctx context.Context, c *clusterInfo, 
 		return nil
 	}
 	return l.check(ctx, c, storagelimit.ProposalOf(&c.Cluster, change, nil))
+}
+
+// noteDeletion lets the message about an exceeded limit name a topic that the plan deletes.
+func (l *storageLimiter) noteDeletion(name string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.waiting = append(l.waiting, storagelimit.Proposal{Topic: name, Deletes: true})
 }
 
 // check adds a change to the ledger and returns the verdict so far.
@@ -120,20 +127,24 @@ func (l *storageLimiter) check(ctx context.Context, c *clusterInfo, change stora
 		return nil
 	}
 
-	problems := l.checks.judge(ctx, change, func() { l.awaitPlan(ctx) })
+	problems := l.checks.judge(ctx, change, func() bool { return l.awaitPlan(ctx, c) })
 	logBooked(ctx, change.Topic, l.ledger, problem.HasError(problems))
 	return problems
 }
 
-// awaitPlan lets the other calls of a plan add their changes. The caller holds mu, which is released meanwhile.
-func (l *storageLimiter) awaitPlan(ctx context.Context) {
+// awaitPlan lets the other calls of a plan add their changes, and returns false if Terraform has stopped planning
+// instead. The caller holds mu, which is released meanwhile.
+func (l *storageLimiter) awaitPlan(ctx context.Context, c *clusterInfo) bool {
 	if l.activity == nil {
-		return
+		return true
 	}
 
 	l.mu.Unlock()
-	defer l.mu.Lock()
 	l.activity.AwaitLull(ctx)
+	l.mu.Lock()
+
+	l.bookWaiting(ctx, c)
+	return !l.activity.IsStopped()
 }
 
 // bookWaiting opens the ledger if necessary, and adds the changes that it lacks. The caller holds mu.

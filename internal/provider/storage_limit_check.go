@@ -21,7 +21,9 @@ type storageCheck struct {
 
 // judge returns the verdict so far, after a change was added to the ledger. awaitPlan is nil if the ledger has
 // the whole plan.
-func (s *storageCheck) judge(ctx context.Context, change storagelimit.Proposal, awaitPlan func()) []problem.Problem {
+func (s *storageCheck) judge(
+	ctx context.Context, change storagelimit.Proposal, awaitPlan func() bool,
+) []problem.Problem {
 	l, growth := s.limiter, s.ledger.GrowthOf(change.Topic)
 
 	problems := l.checkInputs(ctx, s.cluster, growth, s.enforcement)

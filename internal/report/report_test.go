@@ -5,6 +5,7 @@ package report_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -144,6 +145,9 @@ func TestMarkdown_FirstLineIsEnoughToDecide(t *testing.T) {
 	roomy, silent := on(fill{Before: 301, After: 302}), on(fill{})
 	silent.Gaps = []storagelimit.Gap{{Kind: storagelimit.UnresponsiveBrokers}}
 	hidden := []problem.Problem{{Severity: problem.Warning, Kind: problem.IncompleteCheck}}
+	exceeded := []problem.Problem{
+		{Severity: problem.Warning, Kind: problem.LimitExceeded, Headline: `Topic "a_*" has 2 too many.`},
+	}
 
 	for _, test := range []struct {
 		plan report.Plan
@@ -157,12 +161,14 @@ func TestMarkdown_FirstLineIsEnoughToDecide(t *testing.T) {
 		{report.Plan{Topics: one}, "**Storage was not checked** for 1 topic"},
 		{report.Plan{Topics: one, Storage: silent}, "**Storage was only partly checked**, because some disks"},
 		{report.Plan{Topics: one, Storage: roomy, Problems: hidden}, "**Storage was only partly checked**"},
-		{report.Plan{Topics: one, Storage: storagelimit.Overview{ExceedsPartitions: true}}, "the partition limit"},
+		{report.Plan{Topics: one, Problems: exceeded}, "**Passes, but exceeds the limit.** Topic `a_*` has 2 too many."},
+		{report.Plan{Topics: one, Problems: slices.Concat(exceeded, failed)}, "error `No`. 1 topic would change."},
 		{report.Plan{Topics: one, Storage: on(fill{After: 850})}, "**Fits.**"},
 		{report.Plan{Topics: one, Storage: on(fill{After: 851})}, "to 86% (limit 85%)"},
 		{report.Plan{Topics: one, Storage: standing(storagelimit.Above)}, "storage is above the limit.**"},
 		{report.Plan{Topics: one, Storage: standing(storagelimit.AboveUntilFreed)}, "until Kafka has freed"},
-		{report.Plan{Topics: one, Storage: on(fill{After: 600, Alarm: 1770})}, "to 60%, and may reach 177% (limit"},
+		{report.Plan{Topics: one, Storage: standing(storagelimit.ExpectedAbove)}, "is expected to exceed the limit.**"},
+		{report.Plan{Topics: one, Storage: standing(storagelimit.NoLongerExpectedAbove)}, "ends a forecast excess.**"},
 		{report.Plan{Topics: one, Storage: on(fill{Before: 800}, fill{After: 600})}, "disk goes from 80% to 60%"},
 		{report.Plan{Topics: one, Storage: on(fill{After: 900}, fill{After: 950})}, "A disk of broker 0 goes"},
 	} {

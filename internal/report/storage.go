@@ -40,7 +40,7 @@ func (p Plan) storage() string {
 	if slices.ContainsFunc(fills, func(fill storagelimit.Fill) bool { return fill.IsScaled }) {
 		parts = append(parts, "The limit of the disks is scaled up to `capacity_bytes`.\n")
 	}
-	if p.Storage.Uncounted > 0 || slices.ContainsFunc(p.Topics, Topic.isStorageUnchecked) && len(rows) > 0 {
+	if p.Storage.Uncounted > 0 || slices.ContainsFunc(p.Topics, Topic.isUncounted) && len(rows) > 0 {
 		parts = append(parts, "These figures omit the topics and the growth that could not be checked.\n")
 	}
 	for _, gap := range gaps {

@@ -44,7 +44,12 @@ func (t Topic) isLossUnchecked() bool { return !t.Loss.IsChecked && !t.Loss.IsPo
 
 func (t Topic) isStorageUnchecked() bool { return t.Growth.Certainty == storagelimit.NotChecked }
 
-func (t Topic) isGuessed() bool { return t.Growth.Certainty == storagelimit.Guessed }
+func (t Topic) isGuessed() bool {
+	return t.Growth.Certainty == storagelimit.Guessed || t.Growth.IsEstimate
+}
+
+// isUncounted reports whether the figures of the budget and the disks omit the topic's growth.
+func (t Topic) isUncounted() bool { return t.isStorageUnchecked() && !t.isGuessed() }
 
 func (t Topic) mayGrow() bool { return !t.Growth.CannotGrow }
 
@@ -171,7 +176,7 @@ func (t Topic) describeLoss() string {
 
 func (t Topic) describeGrowth() string {
 	switch growth := t.Growth; {
-	case t.isStorageUnchecked():
+	case t.isUncounted():
 		return "not checked: " + obstacles[growth.Obstacle].brief
 	case t.fillsAgain():
 		return "−" + readable(-growth.Bytes) + " until it fills again"

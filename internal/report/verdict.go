@@ -4,6 +4,7 @@
 package report
 
 import (
+	"regexp"
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
@@ -11,11 +12,33 @@ import (
 
 // firstLine is enough to decide. It begins with what cannot be undone, and continues with the storage.
 func (p Plan) firstLine(causes []cause) string {
-	harm := p.describeHarm()
+	harm, headlines := p.describeHarm(), p.repeatHeadlines(causes)
+
+	var fill string
+	if headlines == "" && !p.isRejected() {
+		fill = p.describeFill()
+	}
 	return join(" ",
-		p.describeRejection(causes), bold(harm), p.describeStorage(harm == ""), p.describeUnchecked(),
-		p.describeChanges(), p.describeFill(), describeWarnings(causes), p.describeScope(),
+		p.describeRejection(causes), bold(harm), p.describeStorage(harm == ""), headlines, p.describeUnchecked(),
+		p.describeChanges(), fill, describeWarnings(causes), p.describeScope(),
 	) + "\n"
+}
+
+var quoted = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+
+// repeatHeadlines has the limits and figures of the errors, or else of the warnings. What a message quotes is a user's
+// text, so it becomes code.
+func (p Plan) repeatHeadlines(causes []cause) string {
+	var headlines []string
+	for _, c := range causes {
+		if c.Severity == problem.Error || !p.isRejected() {
+			headlines = append(headlines, c.Headline)
+		}
+	}
+
+	return quoted.ReplaceAllStringFunc(join(" ", headlines...), func(text string) string {
+		return code(clip(text[1:len(text)-1], 2*cellColumns))
+	})
 }
 
 func (p Plan) isRejected() bool { return problem.HasError(p.Problems) }

@@ -42,22 +42,29 @@ func (p Plan) describeStorage(isFirst bool) string {
 		return afterHarm
 	}
 
-	switch s := p.Storage; {
+	standing := storagelimit.Within
+	if p.Storage.IsChecked {
+		standing = p.Storage.Standing
+	}
+
+	switch {
 	case p.isRejected():
 		return ""
-	case s.IsChecked && s.Standing == storagelimit.Exceeding:
+	case standing == storagelimit.Exceeding, p.hasProblem(problem.Warning, problem.LimitExceeded):
 		return bold("Passes, but exceeds the limit.")
-	case s.ExceedsPartitions:
-		return bold("Passes, but exceeds the partition limit.")
-	case s.IsChecked && s.Standing == storagelimit.Above:
+	case standing == storagelimit.Above:
 		return bold("Passes, but storage is above the limit.")
-	case s.IsChecked && s.Standing == storagelimit.AboveUntilFreed:
+	case standing == storagelimit.ExpectedAbove:
+		return bold("Passes, but storage is expected to exceed the limit.")
+	case standing == storagelimit.AboveUntilFreed:
 		return bold("Passes, but storage is above the limit until Kafka has freed the space.")
-	case len(p.Topics) == 0 || slices.ContainsFunc(p.Topics, Topic.isStorageUnchecked):
-		return ""
 	case p.hasProblem(problem.Warning, problem.StorageRisk):
 		return bold("Passes with a storage warning.")
-	case s.IsChecked && p.blindSpot() == "":
+	case len(p.Topics) == 0 || slices.ContainsFunc(p.Topics, Topic.isStorageUnchecked):
+		return ""
+	case standing == storagelimit.NoLongerExpectedAbove && p.blindSpot() == "":
+		return good("Fits, and ends a forecast excess.", "Storage fits, and the plan ends a forecast excess.")
+	case p.Storage.IsChecked && p.blindSpot() == "":
 		return good("Fits.", "Storage fits.")
 	case !slices.ContainsFunc(p.Topics, Topic.mayGrow):
 		return good("Needs no more storage.", "No more storage is needed.")
@@ -115,9 +122,14 @@ func (p Plan) describeUncheckedStorage() string {
 	}
 
 	if topics := len(reasons); topics > 0 {
+		verdict := "Storage was not checked"
+		if p.Storage.IsChecked && !slices.ContainsFunc(p.Topics, Topic.isUncounted) {
+			verdict = "Storage was only guessed"
+		}
+
 		slices.Sort(reasons)
 		return fmt.Sprintf("%s for %s, because %s.",
-			bold("Storage was not checked"), counted(topics, "topic"), enumerate(slices.Compact(reasons), ", or "))
+			bold(verdict), counted(topics, "topic"), enumerate(slices.Compact(reasons), ", or "))
 	}
 	if blindSpot := p.blindSpot(); blindSpot != "" && slices.ContainsFunc(p.Topics, Topic.mayGrow) {
 		return bold("Storage was only partly checked") + ", because " + blindSpot + "."
@@ -125,42 +137,43 @@ func (p Plan) describeUncheckedStorage() string {
 	return ""
 }
 
-// describeFill has the figures of the budget or disk that decides. If no change was checked, they would mislead.
+// describeFill has the figures of the budget or disk that decides, for a plan whose messages have none. If no change
+// was counted, they would mislead.
 func (p Plan) describeFill() string {
 	if len(p.Storage.Fills) == 0 {
 		return ""
 	}
 
 	name, fill := p.decidingFill()
-	unchecked, isAbove := count(p.Topics, Topic.isStorageUnchecked), p.Storage.IsChecked && fill.Peak > fill.Limit
-	if unchecked > 0 && unchecked == len(p.Topics) && !isAbove && fill.Alarm == 0 || p.isUnknown(fill.Peak) {
+	uncounted, isAbove := count(p.Topics, Topic.isUncounted), p.Storage.IsChecked && fill.Peak > fill.Limit
+	if uncounted > 0 && uncounted == len(p.Topics) && !isAbove || p.isUnknown(fill.Peak) {
 		return ""
 	}
 
-	goes, stays := " goes", " stays"
-	if p.isRejected() {
-		goes, stays = " would go", " would stay"
-	} else if len(p.Topics) == 0 {
+	stays := " stays"
+	if len(p.Topics) == 0 {
 		stays = " is expected"
+	} else if p.Storage.IsChecked && fill.Before > fill.Limit && fill.Now <= fill.Limit {
+		name = "the forecast for " + name
 	}
 
-	before, after, alarm := percent(fill, fill.Before), percent(fill, fill.After), percent(fill, fill.Alarm)
-	text := name + goes + " from " + before + " to " + after
+	before, after := percent(fill, fill.Before), percent(fill, fill.After)
+	text := name + " goes from " + before + " to " + after
 	if before == after {
 		text = name + stays + " at " + after
 	}
 	if slices.ContainsFunc(p.Topics, Topic.fillsAgain) {
 		text += " until replaced topics fill again"
 	}
-	if fill.Alarm > fill.After && alarm != after {
-		text += ", and may reach " + alarm
-	}
 	if p.Storage.IsChecked {
 		text += " (limit " + limitPercent(fill) + ")"
 	}
 
-	if unchecked > 0 || p.blindSpot() != "" || slices.ContainsFunc(p.Topics, Topic.isGuessed) {
+	switch {
+	case uncounted > 0 || p.blindSpot() != "":
 		text = "counting only what is known, " + text
+	case slices.ContainsFunc(p.Topics, Topic.isGuessed):
+		text = "with the guessed sizes, " + text
 	}
 	return sentence(text)
 }

@@ -63,6 +63,16 @@ func (a *Activity) AwaitLull(ctx context.Context) {
 	}
 }
 
+// IsStopped reports whether Terraform has been interrupted or has begun to apply, so that no wait sees a whole plan.
+func (a *Activity) IsStopped() bool {
+	select {
+	case <-a.stopped:
+		return true
+	default:
+		return false
+	}
+}
+
 // untilLull returns the least time that must pass before there has been a lull.
 func (a *Activity) untilLull() time.Duration {
 	a.mu.Lock()

@@ -71,6 +71,7 @@ func (j *Journal) recordDiagnostic(d *tfprotov6.Diagnostic) {
 	j.record(func(o *Outcome) {
 		source := j.sources[diagnosticKey{d.Summary, d.Detail}]
 		found.Kind, found.Subject, found.IsRepetition = source.Kind, source.Subject, source.IsRepetition
+		found.Headline = source.Headline
 		o.Problems = append(o.Problems, found)
 	})
 }

@@ -44,13 +44,10 @@ const (
 	NoSizeLimit
 	UnknownRate
 	NewCompression // the size of future records is unknown
-	noMeasurements // an [Overview] replaces it with the reason
-
-	// With these, an existing topic keeps more records than before, which causes a warning.
-
-	UnknownKeys // the size of a compacted topic depends on them
+	UnknownKeys    // the size of a compacted topic depends on them
 	UnmeasuredRate
 	UncountedRetention // the budget only counts size limits
+	noMeasurements     // an [Overview] replaces it with the reason
 )
 
 // knowledge is how well the ledger knows the growth of a topic. Warnings and reports read it from the booking.
@@ -59,7 +56,10 @@ type knowledge struct {
 	obstacle  Obstacle
 }
 
-func (k knowledge) warns() bool { return k.obstacle >= UnknownKeys }
+// warns reports whether an existing topic keeps more records than before, by an unknown amount.
+func (k knowledge) warns() bool {
+	return k.obstacle == UnknownKeys || k.obstacle == UnmeasuredRate || k.obstacle == UncountedRetention
+}
 
 // assess decides what is known about the size of a topic in a planned state.
 func (l *Ledger) assess(b *booking, state plan.State, p projection) knowledge {

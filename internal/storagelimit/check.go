@@ -11,7 +11,6 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// Pipelines may search for these titles.
 const (
 	titleStorage    = "Storage limit exceeded"
 	titlePartitions = "Partition limit exceeded"
@@ -22,7 +21,7 @@ const (
 	howToOverride = "To apply anyway, set KAFKASTORAGE_ENFORCEMENT=warn."
 	howToRelax    = `Under enforcement = "strict", this is an error. To apply anyway, set ` +
 		"KAFKASTORAGE_ENFORCEMENT=error."
-	howToContinue = "If this plan also deletes or shrinks topics, apply that first."
+	notCounted = "Topics that depend on a failed or slow resource, such as this one, are not counted."
 )
 
 // Checker turns the state of a ledger into diagnostics.
@@ -36,8 +35,8 @@ type Checker struct {
 	Repeats *problem.Repeats
 	Subject string
 	// AwaitPlan, unless it is nil, returns when the ledger has the rest of the plan. It is called after a verdict,
-	// before the one full message about it is written.
-	AwaitPlan func()
+	// before the one full message about it is written. It returns false if Terraform has begun to apply instead.
+	AwaitPlan func() bool
 }
 
 // Check is called after a change of the topic was added. Nothing tells which call of a plan is the last, so the call
@@ -84,16 +83,14 @@ func exceededBy(b *booking, kinds ...kind) *constraint {
 // checkStorage rejects a plan that exceeds the budget or a disk.
 func (c Checker) checkStorage(b *booking) []problem.Problem {
 	l := c.Ledger
-	found := problem.Problem{Severity: c.Enforcement.severity(), At: settingOf(b), Title: titleStorage}.Shared()
 	if b.unbounded && l.settings.HasCapacity() {
-		found.Title, found.Cause, found.Detail = titleUnbounded, "", describeUnbounded(l, b)
-		found.Bypass = howToOverride
-		return []problem.Problem{found}
+		return []problem.Problem{c.rejectUnbounded(b)}
 	}
-
 	if _, status := mostCritical(l.storage); status != exceeded {
 		return nil
 	}
+
+	found := problem.Problem{Severity: c.Enforcement.severity(), At: settingOf(b), Title: titleStorage}.Shared()
 	if c.AfterFirstWrite && !c.stopsApply(b) {
 		found.Severity = problem.Warning
 	}
@@ -148,26 +145,61 @@ func (c Checker) reportExcess(
 	}
 
 	if c.AfterFirstWrite && own != nil { // the other topics may already be applied
-		return []problem.Problem{excess{ledger: c.Ledger, on: own, growers: []*booking{caller}}.explain(found)}
+		e := c.Ledger.excessOf([]*constraint{own})
+		e.growers = []*booking{caller}
+		return []problem.Problem{e.explain(found, partOfApply)}
 	}
-	explain := func() problem.Problem { return c.Ledger.excessOf(limits).explain(found) }
-	return []problem.Problem{c.withWholePlan(limits, explain)}
+
+	return []problem.Problem{c.withWholePlan(limits, func(seen coverage) problem.Problem {
+		e, found := c.Ledger.excessOf(limits), found
+		if len(e.growers) > 1 || e.growers[0].topic.name != caller.topic.name {
+			found.At = "" // Terraform would quote a line of the caller above a text about other topics
+		}
+
+		found = e.explain(found, seen)
+		if seen == wholePlan && c.AwaitPlan != nil && found.Severity == problem.Error {
+			found.Detail += "\n" + notCounted
+		}
+		return found
+	})}
+}
+
+// coverage is how much of a plan the ledger has when a message is written. Only a whole plan gets suggested values.
+type coverage int
+
+const (
+	wholePlan coverage = iota
+	partOfPlan
+	// partOfApply lacks the changes that Terraform has not reached yet, and may have some that are already applied.
+	partOfApply
+)
+
+// coverage is that of a message that does not wait, and that suggests what fits so far.
+func (c Checker) coverage() coverage {
+	if c.AfterFirstWrite {
+		return partOfApply
+	}
+	return wholePlan
+}
+
+func (c Checker) awaitPlan() coverage {
+	if c.AfterFirstWrite || c.AwaitPlan != nil && !c.AwaitPlan() {
+		return partOfApply
+	}
+	return wholePlan
 }
 
 // withWholePlan writes a message about some limits once the ledger has the rest of the plan. If their status has
 // improved by then, as when a declared rate replaces a guess, it keeps the message that explains the verdict.
-func (c Checker) withWholePlan(limits []*constraint, explain func() problem.Problem) problem.Problem {
-	soFar := explain()
-	if c.AwaitPlan == nil || c.AfterFirstWrite {
-		return soFar
-	}
-
+func (c Checker) withWholePlan(limits []*constraint, explain func(coverage) problem.Problem) problem.Problem {
+	soFar := explain(partOfPlan)
 	_, judged := mostCritical(limits)
-	c.AwaitPlan()
+
+	seen := c.awaitPlan()
 	if _, now := mostCritical(limits); now < judged {
 		return soFar
 	}
-	return explain()
+	return explain(seen)
 }
 
 // sizeSettings are the settings that determine a topic's size, the most likely cause of growth first.

@@ -182,7 +182,7 @@ func scenarios() []scenario {
 	add("replaced over the limit", small().with("a", sized(3, 1, 900), 0, 0), reserved,
 		"warning: Replaced topic may not be created again", "", replaced)
 
-	return slices.Concat(all, diskScenarios(), forecastScenarios())
+	return slices.Concat(all, diskScenarios(), forecastScenarios(), remedyScenarios())
 }
 
 func TestCheck_VerdictInEitherOrder(t *testing.T) {
@@ -258,7 +258,7 @@ func TestCheck_OneFullMessage(t *testing.T) {
 	changes := []storagelimit.Proposal{change("first", tiered, 0), change("second", tiered, 0), unchanged("a", 1)}
 
 	_, problems := small().plan(reserved, changes...)
-	if len(problems) != 2 || !strings.Contains(problems[0].Detail, "must shrink by at least 5.2 GiB") ||
+	if len(problems) != 2 || !strings.Contains(problems[0].Detail, "must shrink by 5.2 GiB in the budget") ||
 		strings.Contains(problems[1].Detail, "\n") ||
 		!strings.Contains(problems[1].Detail, "also adds to the excess") {
 		t.Errorf("errors: %+v", problems)

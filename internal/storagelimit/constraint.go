@@ -127,6 +127,14 @@ func (c *constraint) isStorage() bool { return c.kind == budgetBytes || c.kind =
 // fill is the expected size in millionths of the constraint's size.
 func (c *constraint) fill() int64 { return saturating.MulDiv(c.expected.value(), 1e6, max(c.size, 1)) }
 
+// storedBy is what the replicas of a topic store on a disk.
+func (c *constraint) storedBy(t *topic) (bytes int64) {
+	for id := range t.Stored.Partitions {
+		bytes += c.replicas[measurement.Partition{Topic: t.name, ID: id}]
+	}
+	return bytes
+}
+
 // otherFiles is what a disk holds besides replicas.
 func (c *constraint) otherFiles() int64 {
 	if c.kind != diskBytes {

@@ -4,7 +4,6 @@
 package storagelimit
 
 import (
-	"cmp"
 	"fmt"
 	"math/big"
 	"strconv"
@@ -16,34 +15,31 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// describeReserved explains why a topic does not fit within the reserved budget.
-func describeReserved(l *Ledger, b *booking) string {
-	limit := l.settings.Budget().Bytes
-	needs := b.total.added
-	if b.total.reason == declared {
-		needs = b.total.expected - b.topic.Stored.Bytes
-	}
-	available := max(0, needs+l.expected.leftOf(limit))
+// describeReserved explains why a topic that needs some bytes does not fit within the reserved budget.
+func describeReserved(l *Ledger, b *booking, needs int64) string {
+	available := max(0, needs+l.expected.leftOf(l.settings.Budget().Bytes))
 
 	text := fmt.Sprintf("Topic %q needs %s%s", b.topic.name, readable(needs), describeRate(l, b))
 	switch {
 	case available == 0:
-		text += ", but no storage is available."
+		return text + ", but no storage is available."
 	case readable(available) == readable(needs):
-		text += fmt.Sprintf(" (%d bytes), but only %d bytes are available.", needs, available)
-	default:
-		text += fmt.Sprintf(", but only %s is available.", readable(available))
+		return text + fmt.Sprintf(" (%d bytes), but only %d bytes are available.", needs, available)
+	}
+	return text + fmt.Sprintf(", but only %s is available.", readable(available))
+}
+
+// describeCompactedReservation says so if a topic's reservation does not follow from its retention.
+func describeCompactedReservation(l *Ledger, b *booking) string {
+	if !l.cluster.BoundsOf(b.state).CompactsOnly || b.reserved < b.total.expected {
+		return ""
 	}
 
-	if l.cluster.BoundsOf(b.state).CompactsOnly && b.reserved >= b.total.expected {
-		rule := l.cluster.Platform.Reservation
-		text += fmt.Sprintf(" A compacted topic reserves %s for each partition", readable(rule.CompactedBytes))
-		if rule.CountsReplicas {
-			text += " and replica"
-		}
-		text += "."
+	rule, each := l.cluster.Platform.Reservation, "partition"
+	if rule.CountsReplicas {
+		each += " and replica"
 	}
-	return text
+	return fmt.Sprintf(" A compacted topic reserves %s for each %s.", readable(rule.CompactedBytes), each)
 }
 
 // describeRate names the rate if it determines the topic's size.
@@ -68,10 +64,12 @@ func reservedTable(l *Ledger) string {
 	row("reserved now", " ", l.current.exact(), describeUncounted(l, func(b *booking) reservation.Amount {
 		return b.topic.reserved
 	}))
-	if rest := l.expected.exact(); rest.Sub(rest, l.current.exact()).Sub(rest, l.budget.added.exact()).Sign() > 0 {
+	added := l.budget.added.exact()
+	added.Add(added, big.NewInt(l.raisedOn(l.budget)))
+	if rest := l.expected.exact(); rest.Sub(rest, l.current.exact()).Sub(rest, added).Sign() > 0 {
 		row("beyond reservations", "+", rest, "")
 	}
-	row("this plan", "+", l.budget.added.exact(), l.describeCounted())
+	row("this plan", "+", added, l.describeCounted())
 	row("limit", " ", big.NewInt(l.settings.Budget().Bytes), l.describeBudget())
 	return strings.TrimSuffix(text.String(), "\n")
 }
@@ -103,15 +101,9 @@ func describeUncounted(l *Ledger, reserved func(*booking) reservation.Amount) st
 	return fmt.Sprintf("not counted: %s without a size limit", units.Count(uncounted, "topic"))
 }
 
-// largestTopics names the topics that use most of a constraint.
-func largestTopics(l *Ledger, on *constraint) string {
-	stored := map[string]int64{}
-	for partition, bytes := range on.replicas {
-		stored[partition.Topic] += bytes
-	}
-	amount := func(b *booking) int64 { return saturating.Add(stored[b.topic.name], b.demand.on(on).expected) }
-
-	return "  largest topics: " + cmp.Or(l.topTopics(on, amount), "none")
+// heldBy is what a topic stores on a constraint, together with its load.
+func (c *constraint) heldBy(b *booking) int64 {
+	return saturating.Add(c.storedBy(b.topic), b.demand.on(c).expected)
 }
 
 // topTopics lists the three topics with the largest amounts.
@@ -134,25 +126,6 @@ func (c *constraint) format(amount int64) string {
 	default:
 		return readable(amount)
 	}
-}
-
-func describeUnbounded(l *Ledger, b *booking) string {
-	s := search{ledger: l, booking: b, acceptsWarning: true}
-	key, bytes, ok := s.retentionBytes(b.state)
-	fix := cmp.Or(correctCapacityUnit(l),
-		fmt.Sprintf("Free storage first, and set %q.", cmp.Or(key, topicconfig.RetentionBytes)))
-	if ok {
-		fix = fmt.Sprintf("To fit, set %s.", s.bytesSetting(b.state, key, bytes))
-		if b.topic.exists && key == topicconfig.RetentionBytes {
-			fix += " Kafka then deletes the oldest records of any partition that is larger."
-		}
-	}
-
-	if _, expires := l.cluster.BoundsOf(b.state).RetentionMs.Bounded(); expires && l.projects() {
-		fix += "\nFor time-based retention, set the topic's " + topicconfig.Throughput +
-			` instead, or set accounting = "measured" in storage_quota.`
-	}
-	return fmt.Sprintf("Topic %q could grow beyond any storage limit. %s", b.topic.name, fix)
 }
 
 // whatToDeclare names the settings that make a topic's size known.

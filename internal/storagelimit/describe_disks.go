@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
@@ -65,7 +66,7 @@ func (l *Ledger) reassignmentHelps(on *constraint) bool {
 			room = saturating.Add(room, max(0, d.expected.leftOf(d.limit)))
 		}
 	}
-	return on.kind == diskBytes && room > -on.expected.leftOf(on.limit)
+	return on.kind == diskBytes && room > on.excess()
 }
 
 // describeEstimates says if the plan has topics whose size is a guess.
@@ -86,9 +87,11 @@ func describeEstimates(l *Ledger) string {
 
 // figures shows what an expected size consists of.
 func (l *Ledger) figures(on *constraint) string {
+	raised := l.raisedOn(on)
+	withoutPlan := saturate(new(big.Int).Sub(on.expected.exact(), on.added.exact())) - raised
 	return on.figure(on.label(), "used now", on.used) + "\n" +
-		on.figure("", "existing topics will add", max(0, on.withoutPlan()-on.used)) + "\n" +
-		on.figure("", "this plan adds", on.added.value()) + "   (" + l.describeCounted() + ")"
+		on.figure("", "existing topics will add", max(0, withoutPlan-on.used)) + "\n" +
+		on.figure("", "this plan adds", saturating.Add(on.added.value(), raised)) + "   (" + l.describeCounted() + ")"
 }
 
 // figure is one row of the figures. Terraform does not wrap indented lines.
@@ -103,36 +106,43 @@ func (c *constraint) label() string {
 	return fmt.Sprintf("%s (%s)", c, readable(c.size))
 }
 
-// withoutPlan is the expected size without what the plan asks for.
-func (c *constraint) withoutPlan() int64 {
-	return saturate(new(big.Int).Sub(c.expected.exact(), c.added.exact()))
-}
+func explainSmallPlan(found problem.Problem, l *Ledger, on *constraint) problem.Problem {
+	b := l.growersOn([]*constraint{on})[0]
+	found.Headline = fmt.Sprintf("With topic %q, %s is expected to be %s full. The limit is %s.",
+		b.topic.name, on.name(), on.describeFill(&on.expected), on.describeLimit())
 
-func describeSmallPlan(l *Ledger, on *constraint) string {
-	b := l.growers(on, load.grows)[0]
 	fix := cmp.Or(strings.TrimSpace(describeOtherFiles(on)),
 		"Before you add more data, lower the retention of topics that you manage, or ask for more storage.")
-	return fmt.Sprintf("With topic %q, %s is expected to be %s full. The limit is %s. A plan only passes "+
-		"if it adds at most %d%% of the capacity.%s\n%s\n\n%s",
-		b.topic.name, on.name(), on.describeFill(&on.expected), on.describeLimit(), smallPlanPercent,
-		describePurge(l, on, &on.expected), fix, l.figures(on))
+	found.Detail = fmt.Sprintf("%s A plan only passes if it adds at most %d%% of the capacity.%s\n%s\n\n%s",
+		found.Headline, smallPlanPercent, describePurge(l, on, &on.expected), fix, l.figures(on))
+	return found
 }
 
-// describeWorstCase names the topic of the plan whose worst case is furthest from its expected size, and why.
-func describeWorstCase(l *Ledger, on *constraint) string {
-	b := l.growers(on, func(own load) bool { return own.reason != unchanged })[0]
-	if uncertain := l.ranked(func(b *booking) int64 { return b.demand.on(on).uncertainty() }); len(uncertain) > 0 {
-		b = uncertain[0]
+// explainWorstCase names the topic of the plan whose worst case is furthest from its expected size, and why.
+func explainWorstCase(found problem.Problem, l *Ledger, on *constraint, seen coverage) problem.Problem {
+	b := slices.Concat(
+		l.ranked(func(b *booking) int64 { return b.demand.on(on).uncertainty() }),
+		l.ranked(func(b *booking) int64 {
+			if own := b.demand.on(on); own.reason != unchanged {
+				return max(own.added, 1)
+			}
+			return 0
+		}),
+	)[0]
+
+	found.Headline = fmt.Sprintf("In the worst case, the plan so far fills %s to %s.",
+		on.name(), on.describeFill(&on.worst))
+	found.Detail = fmt.Sprintf("%s%s%s\nTopic %q contributes the most. %s\n", found.Headline,
+		describePurge(l, on, &on.worst), describeOtherFiles(on), b.topic.name, whyUncertain(l, on, b))
+	if seen == wholePlan {
+		if options := (search{ledger: l, limits: l.storage, dials: allDials}).options(b); options != nil {
+			found.Detail += describeOptions(options) + "\n"
+		}
 	}
 
-	text := fmt.Sprintf("In the worst case, the plan so far fills %s to %s.%s%s\nTopic %q contributes the most. %s\n",
-		on.name(), on.describeFill(&on.worst), describePurge(l, on, &on.worst), describeOtherFiles(on),
-		b.topic.name, whyUncertain(l, on, b))
-	if options := (search{ledger: l, booking: b}).options(); options != "" {
-		text += options + "\n"
-	}
-	return text + "\n" + l.figures(on) + "\n" +
+	found.Detail += "\n" + l.figures(on) + "\n" +
 		on.figure("", "the worst case adds", on.worst.value()-on.expected.value())
+	return found
 }
 
 // uncertainty is how far the worst case exceeds the expected size.

@@ -9,86 +9,122 @@ import (
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
 // excess is a limit that a plan exceeds. Its description only depends on the ledger, not on the order of the changes.
 type excess struct {
 	ledger *Ledger
-	// on is the most critical of the limits, which are either the budget and the disks, or counts of one kind. Without
-	// limits, the fix only concerns the first grower.
+	// on is the most critical of the limits.
 	on     *constraint
 	limits []*constraint
-	// growers are the topics that add to it, the one that adds most first.
+	// growers are the topics that add to it, the one that adds most first, and added is their sum.
 	growers []*booking
+	added   int64
 }
 
 // excessOf explains the most critical of some limits, which must be exceeded by changes or by declared rates.
 func (l *Ledger) excessOf(limits []*constraint) excess {
-	on, status := mostCritical(limits)
-	if status == declaredAboveLimit {
-		raised := l.ranked(func(b *booking) int64 {
-			if own := b.demand.on(on); own.reason == declared {
-				return max(own.expected, 1)
-			}
-			return 0
-		})
-		return excess{ledger: l, on: on, limits: limits, growers: raised[:1]}
-	}
-	return excess{ledger: l, on: on, limits: limits, growers: l.growers(on, load.grows)}
+	on, _ := mostCritical(limits)
+	e := excess{ledger: l, on: on, limits: limits, added: l.addedTo(on)}
+	e.growers = l.ranked(func(b *booking) int64 {
+		if own := b.demand.on(on); own.grows() || own.reason == declared {
+			return max(e.addedBy(b), 1)
+		}
+		return e.addedBy(b)
+	})
+	return e
 }
 
-// growers returns the topics whose load on a constraint matches, by what they add and then by name.
-func (l *Ledger) growers(on *constraint, matches func(load) bool) []*booking {
-	return l.ranked(func(b *booking) int64 {
-		if own := b.demand.on(on); matches(own) {
-			return max(own.added, 1)
+// growersOn returns the topics that add to any of some limits, the one that adds most first.
+func (l *Ledger) growersOn(limits []*constraint) []*booking {
+	return l.ranked(func(b *booking) (added int64) {
+		for _, own := range b.demand {
+			if (own.grows() || own.reason == declared) && slices.Contains(limits, own.on) {
+				added = saturating.Add(added, max(own.added, 1))
+			}
 		}
-		return 0
+		return added
 	})
 }
 
-// explain completes a problem with what is wrong, the fix, and the figures.
-func (e excess) explain(found problem.Problem) problem.Problem {
-	fix, list := e.describeShrinking(), "\n  adding the most: "+e.ledger.topTopics(e.on, e.addedBy)
-	if i := slices.IndexFunc(e.growers, e.endsWithout); i >= 0 {
-		fix, list = e.describeFix(e.growers[i]), ""
+// addedBy includes what a higher declared rate adds.
+func (e excess) addedBy(b *booking) int64 {
+	return saturating.Add(b.demand.on(e.on).added, e.ledger.raisedBy(b, e.on))
+}
+
+// addedTo is what messages attribute to the plan. The verdict counts less, because it does not reject a higher rate.
+func (l *Ledger) addedTo(on *constraint) int64 {
+	return saturating.Add(on.added.value(), l.raisedOn(on))
+}
+
+func (l *Ledger) raisedOn(on *constraint) (bytes int64) {
+	for _, b := range l.bookings {
+		bytes = saturating.Add(bytes, l.raisedBy(b, on))
 	}
-	if e.on.isStorage() {
-		fix = cmp.Or(correctCapacityUnit(e.ledger), fix)
+	return bytes
+}
+
+// raisedBy is what a topic's higher declared rate puts on a constraint.
+func (l *Ledger) raisedBy(b *booking, on *constraint) int64 {
+	if !b.change.RaisesRate || !on.isStorage() {
+		return 0
 	}
 
-	found.Detail = e.describeCause() + "\n" + fix + "\n" + e.describeFigures() + list
-	if len(e.growers) > 1 {
-		found.At = "" // Terraform would quote a line of the caller, which is only one of them
+	own := b.demand.on(on)
+	return max(0, own.expected-own.added-l.undone(b).demand.on(on).expected)
+}
+
+// explain completes a problem with what is wrong, the fix, and the figures.
+func (e excess) explain(found problem.Problem, seen coverage) problem.Problem {
+	l := e.ledger
+	var advice *remedy
+	if seen == wholePlan {
+		advice = l.remedyFor(e.on)
 	}
+
+	found.Headline = e.describeCause()
+	found.Detail = found.Headline + e.describeCircumstances() + "\n" +
+		e.describeFix(advice, seen, found.Severity) + "\n" + e.describeFigures()
 	if e.on.judge() != exceeded {
 		return found
 	}
 
-	found.Kind = problem.LimitExceeded
-	if found.Severity != problem.Error {
-		return found
+	found.Kind, found.Bypass = problem.LimitExceeded, howToOverride
+	isAboutMany := len(e.growers) > 1 && (advice == nil || advice.topic == "") && e.on.excess() < e.added
+	if isAboutMany {
+		found.Detail += "\n  adding the most: " + l.topTopics(e.on, e.addedBy)
+	} else if found.Severity == problem.Error {
+		found.Detail += "\n  largest topics: " + cmp.Or(l.topTopics(e.on, e.on.heldBy), "none")
 	}
-
-	if list == "" {
-		found.Detail += "\n" + largestTopics(e.ledger, e.on)
-	}
-	found.Detail, found.Bypass = found.Detail+"\n"+howToContinue, howToOverride
 	return found
+}
+
+// describeFix begins with what the plan frees, because a reader should apply that before giving anything up.
+func (e excess) describeFix(advice *remedy, seen coverage, severity problem.Severity) string {
+	switch unit := correctCapacityUnit(e.ledger); {
+	case unit != "" && e.on.isStorage():
+		return unit
+	case seen == partOfApply && severity == problem.Error:
+		return fmt.Sprintf("Plan again to see what fits, or %s.", e.ledger.howToMakeRoom(e.on))
+	case seen == partOfApply:
+		return fmt.Sprintf("To make room, %s.", e.ledger.howToMakeRoom(e.on))
+	case advice == nil:
+		return e.describeFreeing() + e.describeAmounts()
+	}
+	return e.describeFreeing() + e.describeRemedy(advice)
 }
 
 func (e excess) isReserved() bool { return e.on.kind == budgetBytes && !e.ledger.isMeasured() }
 
-func (e excess) addedBy(b *booking) int64 { return b.demand.on(e.on).added }
-
-// amount is how far the expected size is above the limit.
-func (e excess) amount() int64 { return -e.on.expected.leftOf(e.on.limit) }
+// excess is how far the expected size is above the limit.
+func (c *constraint) excess() int64 { return -c.expected.leftOf(c.limit) }
 
 // describeCause begins with the plan's total if several topics grow, and otherwise with the topic.
 func (e excess) describeCause() string {
 	l, on, b := e.ledger, e.on, e.growers[0]
-	isAlone, total, above := len(e.growers) == 1, on.format(on.expected.value()), on.format(e.amount())
+	isAlone, total, above := len(e.growers) == 1, on.format(on.expected.value()), on.format(on.excess())
 	with := "With this plan"
 	if isAlone {
 		with = fmt.Sprintf("With topic %q", b.topic.name)
@@ -102,70 +138,33 @@ func (e excess) describeCause() string {
 		return fmt.Sprintf("%s, %s would have %s replicas, which is %s too many: max_replicas_per_broker is %s.",
 			with, on, total, above, on.format(on.limit))
 	case e.isReserved() && isAlone:
-		return describeReserved(l, b)
+		return describeReserved(l, b, e.addedBy(b))
 	case e.isReserved():
 		return fmt.Sprintf("%s, the topics need %s, which is %s above the limit.",
 			with, rowSize(on.expected.exact()), above)
+	case isAlone:
+		return fmt.Sprintf("Topic %q%s would fill %s to %s. The limit is %s.",
+			b.topic.name, describeRate(l, b), on.name(), on.describeFill(&on.expected), on.describeLimit())
 	}
-
-	fill, more := on.describeFill(&on.expected), describePurge(l, on, &on.expected)+describeOtherFiles(on)
-	if isAlone {
-		return fmt.Sprintf("Topic %q%s would fill %s to %s. The limit is %s.%s",
-			b.topic.name, describeRate(l, b), on.name(), fill, on.describeLimit(), more)
-	}
-	return fmt.Sprintf("This plan would fill %s to %s, which is %s above the limit of %s.%s",
-		on.name(), fill, above, on.describeLimit(), more)
+	return fmt.Sprintf("This plan would fill %s to %s, which is %s above the limit of %s.",
+		on.name(), on.describeFill(&on.expected), above, on.describeLimit())
 }
 
-// describeFix is for a topic that can make the whole plan fit.
-func (e excess) describeFix(b *booking) string {
-	fix := howToFit(e.ledger, e.on, b)
-	if len(e.growers) == 1 {
-		return fix
+// describeCircumstances has the sentences that follow the cause, if any.
+func (e excess) describeCircumstances() string {
+	switch l := e.ledger; {
+	case e.isReserved() && len(e.growers) == 1:
+		return describeCompactedReservation(l, e.growers[0])
+	case e.on.isStorage() && !e.isReserved():
+		return describePurge(l, e.on, &e.on.expected) + describeOtherFiles(e.on)
 	}
-
-	rate, adds := "", "adds"
-	if e.on.isStorage() {
-		rate = describeRate(e.ledger, b)
-	}
-	if b == e.growers[0] {
-		adds = "adds the most:"
-	}
-	return fmt.Sprintf("Topic %q%s %s %s. %s", b.topic.name, rate, adds, e.on.format(e.addedBy(b)), fix)
-}
-
-// describeShrinking is the fix if there is no such topic.
-func (e excess) describeShrinking() string {
-	on, makeRoom := e.on, e.ledger.howToMakeRoom(e.on)
-	if e.amount() >= on.added.value() {
-		return "There is no room even without this plan: " + makeRoom + "."
-	}
-
-	amount := on.format(e.amount())
-	if slices.ContainsFunc(e.limits, func(other *constraint) bool { return other != on && other.judge() == exceeded }) {
-		amount = "at least " + amount
-	}
-	if on.kind == diskBytes || on.kind == replicaCount {
-		amount += " on " + on.name()
-	}
-	return fmt.Sprintf("No single topic can make the plan fit. The plan must shrink by %s. Otherwise, %s.",
-		amount, makeRoom)
-}
-
-// endsWithout reports whether no limit would be exceeded without the change of one topic.
-func (e excess) endsWithout(b *booking) bool {
-	l := e.ledger
-	l.put(l.evaluate(b.topic, Proposal{}))
-	defer l.put(b)
-
-	_, status := mostCritical(e.limits)
-	return status != exceeded
+	return ""
 }
 
 func (e excess) describeFigures() string {
 	switch l := e.ledger; {
 	case !e.on.isStorage():
-		return fmt.Sprintf("\n  this plan adds %s   (%s)", e.on.format(e.on.added.value()), l.describeCounted())
+		return fmt.Sprintf("\n  this plan adds %s   (%s)", e.on.format(e.added), l.describeCounted())
 	case e.isReserved():
 		return "\n" + reservedTable(l)
 	default:

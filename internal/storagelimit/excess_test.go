@@ -66,6 +66,7 @@ func TestExcess_IsTheSameInAnyOrderAndItsFixPasses(t *testing.T) {
 	}
 	enforcements := []storagelimit.Enforcement{storagelimit.Error, storagelimit.Warn, storagelimit.Strict}
 	fix := regexp.MustCompile(`(?s)[Tt]opic "(\w+)".*To fit, set ([^\n]*)`)
+	capFix := regexp.MustCompile(`To fit, set ([^\n]*?) on (?:the \d+|topics?) `)
 
 	cases, followed := casesOr(t, 120), 0
 	for seed := range cases {
@@ -83,6 +84,14 @@ func TestExcess_IsTheSameInAnyOrderAndItsFixPasses(t *testing.T) {
 			t.Errorf("seed %d has two explanations:\n%s\n%s", seed, message, again)
 		}
 
+		if capped := capFix.FindStringSubmatch(message); capped != nil {
+			if still := explain(f.withCap(changes, capped[1])); still != "" {
+				t.Errorf("seed %d: the cap does not fit:\n%s\n%s", seed, message, still)
+			}
+			followed++
+			continue
+		}
+
 		named := fix.FindStringSubmatch(message)
 		if named == nil {
 			continue
@@ -97,9 +106,30 @@ func TestExcess_IsTheSameInAnyOrderAndItsFixPasses(t *testing.T) {
 			followed++
 		}
 	}
-	if followed < cases/6 {
+	if followed < cases/4 {
 		t.Errorf("only %d suggestions were followed", followed)
 	}
+}
+
+// withCap lowers every changed topic to a suggested value, but none below what it has today.
+func (f *fixture) withCap(changes []storagelimit.Proposal, option string) []storagelimit.Proposal {
+	ms := func(state plan.State) int64 {
+		value, _ := state.Settings.Integer(topicconfig.RetentionMs)
+		return value
+	}
+
+	changes = slices.Clone(changes)
+	for i, c := range changes {
+		if len(c.States) == 0 {
+			continue
+		}
+
+		today, planned, capped := f.Topics[c.Topic], c.States[0], withOption(c.States[0], option)
+		changes[i].States = []plan.State{withOption(planned, fmt.Sprintf("partitions = %d, retention.ms = %d",
+			max(today.Partitions, min(planned.Partitions, capped.Partitions)),
+			max(ms(today), min(ms(planned), ms(capped)))))}
+	}
+	return changes
 }
 
 // withOption returns a topic with the settings of one suggestion.
@@ -114,7 +144,7 @@ func withOption(state plan.State, option string) plan.State {
 	return state
 }
 
-func TestExcess_OnlyAnExceededLimitWaits(t *testing.T) {
+func TestExcess_OnlyARejectionWaits(t *testing.T) {
 	t.Parallel()
 	for _, s := range scenarios() {
 		for _, afterFirstWrite := range []bool{false, true} {
@@ -122,8 +152,8 @@ func TestExcess_OnlyAnExceededLimitWaits(t *testing.T) {
 			f.afterFirstWrite = afterFirstWrite
 			f.plan(s.settings, s.changes...)
 
-			isExceeded := strings.HasSuffix(s.want, "limit exceeded")
-			if f.hasWaited != (isExceeded && !afterFirstWrite) {
+			needsPlan := strings.HasSuffix(s.want, "limit exceeded") || s.want == unbounded && f.Platform.HasDisks
+			if f.hasWaited != (needsPlan && !afterFirstWrite) {
 				t.Errorf("%s, after the first write %t: waited %t", s.name, afterFirstWrite, f.hasWaited)
 			}
 		}

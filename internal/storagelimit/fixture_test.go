@@ -222,9 +222,10 @@ func (f *fixture) plan(
 		}
 	}
 
-	checker.AwaitPlan = func() {
+	checker.AwaitPlan = func() bool {
 		f.hasWaited = true
 		planRest()
+		return true
 	}
 	planRest()
 	return ledger, problems

@@ -136,6 +136,8 @@ func (l *Ledger) Add(change Proposal) {
 	t := &topic{name: change.Topic}
 	if b := l.bookings[change.Topic]; b != nil {
 		t, change = b.topic, b.change.merge(change)
+	} else if change.Deletes { // the topic is already gone
+		return
 	}
 	l.put(l.evaluate(t, change))
 }

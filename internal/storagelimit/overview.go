@@ -18,8 +18,6 @@ type Overview struct {
 	Obstacle  Obstacle
 	// Standing is the worst of the fills.
 	Standing Standing
-	// ExceedsPartitions is set if the plan exceeds max_partitions or max_replicas_per_broker.
-	ExceedsPartitions bool
 
 	// Fills are the budget and the disks, the one that decides first.
 	Fills []Fill
@@ -50,18 +48,17 @@ type Fill struct {
 	Peak, WorstCase int64
 
 	Standing Standing
-	// Alarm is the size that the plan's storage error or warning names, or 0 if there is none about this fill.
-	Alarm int64
 	// IsScaled is set if the limit assumes that the disk grows to its share of capacity_bytes.
 	IsScaled bool
+
+	// status is that of the verdict, or withinLimit if nothing is enforced.
+	status status
 }
 
 // Overview sums up the changes that were added. noDisks is why the ledger has no measurements, if it has none.
 func (l *Ledger) Overview(outcomes map[string]Outcome, noDisks Obstacle) Overview {
-	_, counts := mostCritical(append([]*constraint{l.partitions}, l.replicas.all...))
 	o := Overview{
-		ExceedsPartitions: l.settings.Enforced() && counts == exceeded, Topics: map[string]TopicGrowth{}, Gaps: l.gaps,
-		LacksDisks:       l.needsDisks && l.measurements == nil,
+		Topics: map[string]TopicGrowth{}, Gaps: l.gaps, LacksDisks: l.needsDisks && l.measurements == nil,
 		CountsOneReplica: !l.isMeasured() && !l.cluster.Platform.Reservation.CountsReplicas,
 	}
 
@@ -81,12 +78,12 @@ func (l *Ledger) Overview(outcomes map[string]Outcome, noDisks Obstacle) Overvie
 	for _, on := range l.storage {
 		// A disk that was not read is only assumed from capacity_bytes, so it is only shown if it decides.
 		fill := l.fillOf(on, moved[on])
-		if !on.isHidden && (fill.IsBudget || fill.Standing == Exceeding || fill.Alarm > 0 || !o.LacksDisks) {
+		if !on.isHidden && (fill.IsBudget || fill.Standing == Exceeding || fill.status != withinLimit || !o.LacksDisks) {
 			o.Fills, o.Standing = append(o.Fills, fill), max(o.Standing, fill.Standing)
 		}
 	}
 	slices.SortStableFunc(o.Fills, func(a, b Fill) int {
-		return cmp.Or(cmp.Compare(b.Alarm, a.Alarm), cmp.Compare(b.Standing, a.Standing),
+		return cmp.Or(cmp.Compare(b.status, a.status), cmp.Compare(b.Standing, a.Standing),
 			cmp.Compare(b.pressure(), a.pressure()))
 	})
 
@@ -100,9 +97,11 @@ type Standing int
 
 // The standings, from best to worst.
 const (
-	Within          Standing = iota
-	AboveUntilFreed          // until Kafka has deleted what the plan frees
-	Above                    // but the plan adds nothing to it
+	Within                Standing = iota
+	NoLongerExpectedAbove          // the plan ends an excess that was only a forecast
+	AboveUntilFreed                // today, and until Kafka has deleted what the plan frees
+	ExpectedAbove                  // not today, and the plan adds nothing to it
+	Above                          // today, but the plan adds nothing to it
 	Exceeding
 )
 
@@ -125,17 +124,18 @@ func (l *Ledger) fillOf(on *constraint, moved *shift) Fill {
 	switch {
 	case on.judge() >= smallAboveLimit, f.After > max(f.Limit, f.Before):
 		f.Standing = Exceeding
-	case f.After > f.Limit:
+	case f.After > f.Limit && f.Now > f.Limit:
 		f.Standing = Above
-	case f.Peak > f.Limit:
+	case f.After > f.Limit:
+		f.Standing = ExpectedAbove
+	case f.Peak > f.Limit && f.Now > f.Limit:
 		f.Standing = AboveUntilFreed
+	case f.Peak > f.Limit:
+		f.Standing = NoLongerExpectedAbove
 	}
 
-	if critical, status := mostCritical(l.storage); on == critical && l.settings.Enforced() {
-		f.Alarm = on.expected.value()
-		if status == mayRunOut {
-			f.Alarm = on.worst.value()
-		}
+	if l.settings.Enforced() {
+		f.status = on.judge()
 	}
 	return f
 }

@@ -17,6 +17,8 @@ type TopicGrowth struct {
 	Bytes, WorstCase int64
 	// CannotGrow is set if the settings rule out growth at any write rate.
 	CannotGrow bool
+	// IsEstimate is set if Bytes are those of an average topic. They count, although the growth can be any amount.
+	IsEstimate bool
 }
 
 // NoGrowth is the growth of a topic whose settings have been found to need no more storage than before.
@@ -49,6 +51,7 @@ func (l *Ledger) growthOf(b *booking, o Outcome, bytes int64) TopicGrowth {
 	if bytes >= 0 { // as in messages, growth counts with its peak
 		growth.Bytes = max(bytes, l.sumOf(final, func(own load) int64 { return own.added }))
 		growth.WorstCase = saturating.Add(growth.Bytes, l.sumOf(final, load.uncertainty))
+		growth.IsEstimate = growth.Obstacle == UnknownRate && final.isEstimate && growth.Bytes > 0
 	}
 	return growth
 }

@@ -36,7 +36,7 @@ func TestOverview_AgreesWithTheVerdict(t *testing.T) {
 
 		agrees, isDecided := map[string]bool{
 			rejected: isExceeded, warned: isExceeded, aboveLimit: isExceeded, passes: !isExceeded,
-			unknown: isUnchecked, unbounded: isUnchecked, tooMany: o.ExceedsPartitions,
+			unknown: isUnchecked, unbounded: isUnchecked,
 		}[s.want]
 		if isDecided && !agrees {
 			t.Errorf("%s: the verdict is %q, but the overview is %+v", s.name, s.want, o)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
 // Proposal is what one resource plans for a topic.
@@ -19,10 +20,15 @@ type Proposal struct {
 	DeclaredRate int64
 	// KeepsSettings is set if the topic resource is unchanged, so that its rate applies to the current settings.
 	KeepsSettings bool
-	// RaisesRate is set if the declared rate is higher than in the prior state.
+	// RaisesRate is set if the declared rate is higher than PriorRate, which is that of the prior state.
 	RaisesRate bool
+	PriorRate  int64
 	// Replaces is set if an existing topic is deleted and created again.
 	Replaces bool
+	// Deletes is set if the topic is deleted. That frees nothing for the verdict, and only changes the advice.
+	Deletes bool
+	// HasTierResource is set if a tiered storage resource manages the local retention.
+	HasTierResource bool
 
 	// targets are the brokers of each partition, once the apply has chosen them for a new replication factor.
 	targets [][]int64
@@ -31,11 +37,16 @@ type Proposal struct {
 // ProposalOf describes a change of the topic resource. tiers is nil unless its tiered storage has planned one too.
 func ProposalOf(cluster *plan.Cluster, change plan.Change, tiers *plan.TieredStorageChange) Proposal {
 	name, rate := change.After.Name, change.After.BytesPerSecond
-	_, exists := cluster.Topics[name]
+	live, exists := cluster.Topics[name]
+
+	// Terraform plans a tiered storage resource after its topic, or not at all if that fails.
+	_, listsTiering := change.After.Settings[topicconfig.RemoteStorageEnable]
 	result := Proposal{
-		Topic: name, DeclaredRate: rate, KeepsSettings: change.Empty(),
-		RaisesRate: change.Before != nil && rate > change.Before.BytesPerSecond,
-		Replaces:   change.Before == nil && exists,
+		Topic: name, DeclaredRate: rate, KeepsSettings: change.Empty(), Replaces: change.Before == nil && exists,
+		HasTierResource: tiers != nil || live.Overrides.IsTiered() && !listsTiering,
+	}
+	if change.Before != nil {
+		result.RaisesRate, result.PriorRate = rate > change.Before.BytesPerSecond, change.Before.BytesPerSecond
 	}
 	if !result.KeepsSettings {
 		result.States, _ = cluster.States(name, &change, tiers)
@@ -46,13 +57,16 @@ func ProposalOf(cluster *plan.Cluster, change plan.Change, tiers *plan.TieredSto
 // merge combines the changes of a topic's two resources, or the two calls of a replacement.
 func (c Proposal) merge(other Proposal) Proposal {
 	return Proposal{
-		Topic:         other.Topic,
-		States:        slices.Concat(c.States, other.States),
-		DeclaredRate:  max(c.DeclaredRate, other.DeclaredRate),
-		KeepsSettings: c.KeepsSettings || other.KeepsSettings,
-		RaisesRate:    c.RaisesRate || other.RaisesRate,
-		Replaces:      c.Replaces || other.Replaces,
-		targets:       c.targets,
+		Topic:           other.Topic,
+		States:          slices.Concat(c.States, other.States),
+		DeclaredRate:    max(c.DeclaredRate, other.DeclaredRate),
+		KeepsSettings:   c.KeepsSettings || other.KeepsSettings,
+		RaisesRate:      c.RaisesRate || other.RaisesRate,
+		Replaces:        c.Replaces || other.Replaces,
+		PriorRate:       max(c.PriorRate, other.PriorRate),
+		Deletes:         c.Deletes || other.Deletes,
+		HasTierResource: c.HasTierResource || other.HasTierResource,
+		targets:         c.targets,
 	}
 }
 

@@ -65,7 +65,7 @@ func NewReview(l *Ledger, released []string, isRejected bool) Review {
 
 // With returns the review as it agrees with a report. The headroom stays, because a small plan can still pass.
 func (r Review) With(standing Standing) Review {
-	r.Exceeded = r.Exceeded || r.Limit.Exists() && standing != Within
+	r.Exceeded = r.Exceeded || r.Limit.Exists() && standing > NoLongerExpectedAbove
 	return r
 }
 

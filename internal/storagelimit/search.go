@@ -6,58 +6,131 @@ package storagelimit
 import (
 	"slices"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/reservation"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 )
 
-// search tries other settings for a topic in the ledger itself, so that a suggestion passes every limit.
+// search tries edits of the plan in the ledger itself, so that a message only names one that has passed. An edit is a
+// booking that replaces that of its topic.
 type search struct {
-	ledger  *Ledger
-	booking *booking
+	ledger *Ledger
+	// limits must all pass, also those to which the edited topics add nothing.
+	limits []*constraint
+	// ignored have an error and a fix of their own.
+	ignored []*constraint
+	// dials may be turned.
+	dials []dial
 	// acceptsWarning also allows settings whose worst case fills a disk, unless strict enforcement rejects them.
 	acceptsWarning bool
 	// hasNoMargin also allows settings that leave less than [marginPercent] free.
 	hasNoMargin bool
 }
 
-// fits reports whether the topic would pass with these settings.
-func (s search) fits(state plan.State) bool {
-	l, original := s.ledger, s.booking.change
-	trial := l.evaluate(s.booking.topic, Proposal{
-		States: []plan.State{state}, DeclaredRate: original.DeclaredRate, RaisesRate: original.RaisesRate,
-		Replaces: original.Replaces,
-	})
-	l.put(trial)
-	defer l.put(s.booking)
+// allDials are in the order in which they are tried for many topics.
+var allDials = []dial{timeDial, sizeDial, partitionDial}
 
-	isRejected := trial.unbounded && l.settings.HasCapacity()
-	return !isRejected && !slices.ContainsFunc(trial.demand, func(own load) bool { return s.isTooMuch(trial, own) })
+// try books some edits, and returns the function that takes them back.
+func (l *Ledger) try(edits ...*booking) (restore func()) {
+	originals := make([]*booking, len(edits))
+	for i, edit := range edits {
+		originals[i] = l.bookings[edit.topic.name]
+		l.put(edit)
+	}
+
+	return func() {
+		for _, b := range originals {
+			l.put(b)
+		}
+	}
+}
+
+// passes reports whether the plan would pass with some edits.
+func (s search) passes(edits ...*booking) bool {
+	l := s.ledger
+	defer l.try(edits...)()
+
+	return l.settings.accepts(s.limits) && !slices.ContainsFunc(edits, func(edit *booking) bool {
+		isRejected := edit.unbounded && l.settings.HasCapacity()
+		return isRejected || slices.ContainsFunc(edit.demand, func(own load) bool { return s.isTooMuch(edit, own) })
+	})
+}
+
+// accepts reports whether none of some limits is exceeded, or has a warning that strict enforcement rejects.
+func (s Settings) accepts(limits []*constraint) bool {
+	_, status := mostCritical(limits)
+	return status == withinLimit || status < declaredAboveLimit && s.Enforcement != Strict
+}
+
+func (s search) withoutMargin() search {
+	s.hasNoMargin = true
+	return s
 }
 
 // marginPercent is the part of a disk or budget that a suggestion leaves free, so that it still passes after other
 // topics have grown a little.
 const marginPercent = 1
 
-// largest returns the largest value from low to high with which the topic fits and leaves the margin. Where little room
-// is left, the margin takes at most a quarter of the value.
-func (s search) largest(low, high int64, with func(value int64) plan.State) (int64, bool) {
-	tight := s
-	tight.hasNoMargin = true
-	most, ok := reservation.Largest(low, high, func(value int64) bool { return tight.fits(with(value)) })
-	if !ok {
-		return 0, false
-	}
-
-	least := max(low, most-most/4)
-	if value, ok := reservation.Largest(least, most, func(value int64) bool { return s.fits(with(value)) }); ok {
-		return value, true
-	}
-	return least, tight.fits(with(least))
+// upperBound is one value for a dial of one topic or many, and the edits with which it has passed.
+type upperBound struct {
+	value int64
+	edits []*booking
 }
 
-// isTooMuch reports whether one load of a trial booking rules out a suggestion.
-func (s search) isTooMuch(trial *booking, own load) bool {
+// highestBound returns the highest round value, from least on, with which some topics fit and leave the margin. Where
+// little room is left, the margin takes at most a quarter of the value. No topic gets less than it has today.
+func (s search) highestBound(positions []position, least int64) (upperBound, bool) {
+	d, lowestToday, most := positions[0].dial, int64(noLimit-1), int64(0)
+	for _, p := range positions {
+		if p.planned > p.today {
+			lowestToday, most = min(lowestToday, p.today), max(most, p.most)
+		}
+	}
+
+	values := d.roundValues(max(least, lowestToday+1), most)
+	highestIndex := func(s search, low, high int64) (int64, bool) {
+		return reservation.Largest(low, high, func(i int64) bool {
+			return s.passes(s.ledger.bounded(positions, withRoomForOthers(positions, values[i]))...)
+		})
+	}
+
+	tight, ok := highestIndex(s.withoutMargin(), 0, int64(len(values))-1)
+	if !ok {
+		return upperBound{}, false
+	}
+	low, _ := slices.BinarySearch(values, values[tight]-values[tight]/4)
+	i, _ := highestIndex(s, int64(low), tight)
+
+	bound := upperBound{value: values[max(i, int64(low))]}
+	bound.edits = s.ledger.bounded(positions, bound.value)
+	isForbidden := slices.ContainsFunc(positions, func(p position) bool {
+		return p.takes(bound.value) && !s.ledger.allows(p, bound.value)
+	})
+	return bound, !isForbidden && s.withoutMargin().passes(bound.edits...)
+}
+
+// withRoomForOthers is what must fit before a value is suggested: a first size limit leaves a fifth of the room.
+func withRoomForOthers(positions []position, value int64) int64 {
+	if p := positions[0]; len(positions) == 1 && p.dial == sizeDial && p.planned == noLimit {
+		return min(saturating.Add(value, value/4), noLimit-1)
+	}
+	return value
+}
+
+// takes reports whether a bound becomes the topic's value.
+func (p position) takes(bound int64) bool { return p.today <= bound && bound < p.planned }
+
+// bounded returns the edits for the topics that exceed a bound. Those that already have more keep today's value.
+func (l *Ledger) bounded(positions []position, bound int64) (edits []*booking) {
+	for _, p := range positions {
+		if value := max(bound, p.today); value < p.planned {
+			edits = append(edits, l.edited(p.booking, p.key, value))
+		}
+	}
+	return edits
+}
+
+// isTooMuch reports whether one load of an edit rules out a suggestion.
+func (s search) isTooMuch(edit *booking, own load) bool {
 	on, isStorage := own.on, own.on.isStorage()
 
 	var margin int64
@@ -65,11 +138,11 @@ func (s search) isTooMuch(trial *booking, own load) bool {
 		margin = percentOf(on.size, marginPercent)
 	}
 	if on.kind == budgetBytes {
-		margin = saturating.Add(margin, trial.deferred())
+		margin = saturating.Add(margin, edit.deferred())
 	}
 
 	switch {
-	case own.reason == unchanged && (!isStorage || trial.deferred() == 0):
+	case own.reason == unchanged && (!isStorage || edit.deferred() == 0), slices.Contains(s.ignored, on):
 		return false
 	case own.grows() && on.judge() == exceeded:
 		return true

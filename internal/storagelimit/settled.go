@@ -187,11 +187,7 @@ func (o Outcome) priorRate(b *booking) int64 { return *cmp.Or(o.PriorRate, &b.ch
 // storedBy returns what a topic stores on each disk.
 func (l *layout) storedBy(t *topic) (stored demand) {
 	for _, on := range l.all {
-		own := load{on: on}
-		for id := range t.Stored.Partitions {
-			own.expected += on.replicas[measurement.Partition{Topic: t.name, ID: id}]
-		}
-		stored = append(stored, own)
+		stored = append(stored, load{on: on, expected: on.storedBy(t)})
 	}
 	return stored
 }

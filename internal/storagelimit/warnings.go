@@ -20,7 +20,7 @@ func (c Checker) warnings(b *booking) []problem.Problem {
 	own := slices.Concat(warnReplaced(l, b), warnFirstReservation(l, b), warnUnknownGrowth(l, b))
 	ofPlan := c.warnReplicaPlacement(b)
 	if on, status := mostCritical(l.storage); l.projects() && status != exceeded {
-		ofPlan = append(ofPlan, c.warnStorage(on, status, b)...)
+		ofPlan = slices.Concat(ofPlan, c.warnStorage(on, status, b), c.warnHiddenWorstCase(status, b))
 	}
 
 	if c.isStrict() && len(own) > 0 && b.change.MayGrow(l.cluster) {
@@ -64,33 +64,51 @@ var storageTitles = map[status]string{
 
 // warnStorage reports the status of the budget or a disk. It only waits for the rest of a plan that fails, or whose
 // declared rates exceed the limit.
-func (c Checker) warnStorage(on *constraint, status status, b *booking) []problem.Problem {
-	if status == withinLimit {
+func (c Checker) warnStorage(on *constraint, judged status, b *booking) []problem.Problem {
+	if judged == withinLimit {
 		return nil
 	}
 
-	return c.warnOnce(storageTitles[status], b, on, func(found problem.Problem) problem.Problem {
-		if !c.isStrict() && status != declaredAboveLimit {
-			return c.explainStorage(found)
+	return c.warnOnce(storageTitles[judged], b, on, func(found problem.Problem) problem.Problem {
+		explain := func(seen coverage) problem.Problem { return c.explainStorage(found, judged, seen) }
+		if !c.isStrict() && judged != declaredAboveLimit {
+			return explain(c.coverage())
 		}
-		return c.withWholePlan(c.Ledger.storage, func() problem.Problem { return c.explainStorage(found) })
+		return c.withWholePlan(c.Ledger.storage, explain)
 	})
 }
 
 // explainStorage completes a problem, or refers to another one if later changes have made the status worse.
-func (c Checker) explainStorage(found problem.Problem) problem.Problem {
+func (c Checker) explainStorage(found problem.Problem, judged status, seen coverage) problem.Problem {
 	l := c.Ledger
-	switch on, status := mostCritical(l.storage); {
-	case storageTitles[status] != found.Title, status == exceeded && c.Enforcement == Error:
-		found.Detail, found.Bypass = fmt.Sprintf("The error %q describes the whole plan.", storageTitles[status]), ""
-	case status == mayRunOut:
-		found.Detail = describeWorstCase(l, on)
-	case status == smallAboveLimit:
-		found.Detail = describeSmallPlan(l, on)
-	default:
-		found = l.excessOf(l.storage).explain(found)
+	switch on, now := mostCritical(l.storage); {
+	case now != judged && judged != declaredAboveLimit, now == exceeded && c.Enforcement == Error:
+		found.Detail, found.Bypass = fmt.Sprintf("The error %q describes the whole plan.", storageTitles[now]), ""
+		return found
+	case now == mayRunOut:
+		return explainWorstCase(found, l, on, seen)
+	case now == smallAboveLimit:
+		return explainSmallPlan(found, l, on)
 	}
-	return found
+	return l.excessOf(l.storage).explain(found, seen)
+}
+
+// warnHiddenWorstCase is for a worst case that fills a disk while the plan's status is worse than that, because the
+// expected size is above the limit. Strict enforcement has already rejected such a plan.
+func (c Checker) warnHiddenWorstCase(judged status, b *booking) []problem.Problem {
+	if judged <= mayRunOut || c.isStrict() {
+		return nil
+	}
+
+	on, _ := mostCritical(slices.DeleteFunc(slices.Clone(c.Ledger.storage), func(on *constraint) bool {
+		return on.expected.exceeds(on.full) || !on.worst.exceeds(on.full)
+	}))
+	if on == nil {
+		return nil
+	}
+	return c.warnOnce(storageTitles[mayRunOut], b, on, func(found problem.Problem) problem.Problem {
+		return explainWorstCase(found, c.Ledger, on, c.coverage())
+	})
 }
 
 func (c Checker) warnReplicaPlacement(b *booking) []problem.Problem {
@@ -100,10 +118,10 @@ func (c Checker) warnReplicaPlacement(b *booking) []problem.Problem {
 	}
 
 	return c.warnOnce("Broker may exceed the partition limit", b, on, func(found problem.Problem) problem.Problem {
-		found.Detail = fmt.Sprintf("Kafka places topic %q without regard to the replicas that a broker already has, "+
-			"so %s may end up with %s replicas, although max_replicas_per_broker is %s.\n"+
-			"Use fewer partitions, or reassign replicas after the apply.",
+		found.Headline = fmt.Sprintf("Kafka places topic %q without regard to the replicas that a broker already has, "+
+			"so %s may end up with %s replicas, although max_replicas_per_broker is %s.",
 			b.topic.name, on, on.format(on.worst.value()), on.format(on.limit))
+		found.Detail = found.Headline + "\nUse fewer partitions, or reassign replicas after the apply."
 		return found
 	})
 }

@@ -1,0 +1,208 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
+)
+
+// howToMakeRoom is the fix that changes no topic of the plan.
+func (l *Ledger) howToMakeRoom(on *constraint) string {
+	switch {
+	case on.kind == partitionCount:
+		return "delete other topics first, or raise max_partitions"
+	case on.kind == replicaCount:
+		return "delete or reassign other topics first, or add brokers"
+	case l.reassignmentHelps(on):
+		return "first reassign partitions to the brokers that have room"
+	}
+	return "add storage, or free some in an earlier apply"
+}
+
+// describeReassignment is a line that follows a suggested value, or "".
+func (e excess) describeReassignment() string {
+	if !e.ledger.reassignmentHelps(e.on) {
+		return ""
+	}
+	return "\nYou can also " + e.ledger.howToMakeRoom(e.on) + "."
+}
+
+// correctCapacityUnit is the fix for a capacity that cannot hold a single segment, or "" for any other.
+func correctCapacityUnit(l *Ledger) string {
+	capacity := l.settings.CapacityBytes
+	if !l.settings.HasCapacity() || capacity >= topicconfig.MinSegmentBytes {
+		return ""
+	}
+	return fmt.Sprintf("The unit of capacity_bytes is bytes. For %d GiB, set capacity_bytes = %d.",
+		capacity, capacity<<30)
+}
+
+// describeRemedy introduces the topic of a remedy, unless the cause has named it.
+func (e excess) describeRemedy(r *remedy) string {
+	b := e.ledger.bookings[r.topic]
+	if b == nil || len(e.growers) == 1 && b == e.growers[0] {
+		return r.text
+	}
+
+	rate, adds := "", "adds"
+	if e.on.isStorage() {
+		rate = describeRate(e.ledger, b)
+	}
+	if b == e.growers[0] && !e.hasEqual(b) {
+		adds = "adds the most:"
+	}
+	return fmt.Sprintf("Topic %q%s %s %s. %s", r.topic, rate, adds, e.on.format(e.addedBy(b)), r.text)
+}
+
+// describeAmounts is the fix without a remedy. It has an amount for each kind of limit that is exceeded.
+func (e excess) describeAmounts() string {
+	l, hasRoom := e.ledger, true
+
+	var amounts []string
+	for _, kind := range []kind{budgetBytes, diskBytes, partitionCount, replicaCount} {
+		over := slices.DeleteFunc(slices.Clone(e.limits), func(c *constraint) bool {
+			return c.kind != kind || c.judge() < declaredAboveLimit
+		})
+		on, _ := mostCritical(over)
+		if on == nil {
+			continue
+		}
+
+		amount := on.describeExcess()
+		if len(over) > 1 {
+			amount = "at least " + amount
+		}
+		amounts, hasRoom = append(amounts, amount), hasRoom && on.excess() < l.addedTo(on)
+	}
+
+	missing, makeRoom := strings.Join(amounts, " and "), l.howToMakeRoom(e.on)
+	switch {
+	case !hasRoom:
+		return fmt.Sprintf("There is no room even without this plan. To make room for %s, %s.", missing, makeRoom)
+	case e.on.judge() != exceeded:
+		return fmt.Sprintf("To make room for %s, %s.", missing, makeRoom)
+	}
+	return fmt.Sprintf("The plan must shrink by %s. Otherwise, %s.", missing, makeRoom)
+}
+
+// describeExcess returns the amount above the limit, and where it is.
+func (c *constraint) describeExcess() string {
+	switch c.kind {
+	case partitionCount:
+		return units.Count(c.excess(), "partition")
+	case replicaCount:
+		return units.Count(divideUp(c.excess(), wholeReplica), "replica") + " on " + c.name()
+	case budgetBytes:
+		return readable(c.excess()) + " in the budget"
+	default:
+		return readable(c.excess()) + " on " + c.name()
+	}
+}
+
+// describeFreeing names the topics that the plan deletes or shrinks, or returns "". It does not say whether that would
+// be enough, because only the next plan can measure what Kafka has freed.
+func (e excess) describeFreeing() string {
+	l := e.ledger
+	holders := func(frees func(*booking) bool) []*booking {
+		return l.ranked(func(b *booking) int64 {
+			if !b.topic.exists || !frees(b) || b.demand.on(e.on).grows() {
+				return 0
+			}
+			return e.on.heldBy(b)
+		})
+	}
+
+	var changes []string
+	if deleted := holders(func(b *booking) bool { return b.change.Deletes }); len(deleted) > 0 {
+		changes = append(changes, "deletes "+nameTopics(deleted))
+	}
+	if shrunk := holders(func(b *booking) bool { return l.shrinks(b, e.on) }); len(shrunk) > 0 {
+		changes = append(changes, "shrinks "+nameTopics(shrunk))
+	}
+	if changes == nil {
+		return ""
+	}
+	return fmt.Sprintf("This plan also %s. Apply that first, because it frees no room within the same plan.\n",
+		strings.Join(changes, ", and "))
+}
+
+// shrinks reports whether the planned settings of an existing topic need less of a constraint.
+func (l *Ledger) shrinks(b *booking, on *constraint) bool {
+	if len(b.change.States) == 0 {
+		return false
+	}
+
+	before, after := b.topic.Bounds, l.cluster.BoundsOf(b.change.States[len(b.change.States)-1])
+	hasFewerReplicas := on.kind != partitionCount && after.Replicas < before.Replicas
+	return hasFewerReplicas || on.isStorage() && before.RetainsMoreThan(after)
+}
+
+// describeGrowth says why some existing topics grow.
+func describeGrowth(topics []*booking) string {
+	switch changes := describeChanges(topics[0]); {
+	case len(topics) == 1:
+		return fmt.Sprintf("It grows because the plan sets %s.", changes)
+	case len(groupBy(topics, describeChanges)) == 1:
+		return fmt.Sprintf("The plan sets %s on %d topics: %s.", changes, len(topics), listTopics(topics))
+	}
+	return fmt.Sprintf("The plan grows %d existing topics: %s.", len(topics), listTopics(topics))
+}
+
+// describeChanges lists what both resources of an existing topic change about its size.
+func describeChanges(b *booking) string {
+	if !b.topic.exists {
+		return ""
+	}
+
+	var changes []string
+	add := func(change string) {
+		if !slices.Contains(changes, change) {
+			changes = append(changes, change)
+		}
+	}
+
+	before := b.topic.state
+	for _, after := range b.change.States {
+		if after.Partitions != before.Partitions {
+			add(fmt.Sprintf("partitions = %d", after.Partitions))
+		}
+		if after.ReplicationFactor != before.ReplicationFactor {
+			add(fmt.Sprintf("replication_factor = %d", after.ReplicationFactor))
+		}
+	}
+	for _, key := range sizeSettings {
+		for _, after := range b.change.States {
+			if _, isOverride := after.Overrides[key]; !topicconfig.Equal(key, before.Settings[key], after.Settings[key]) {
+				add(strings.Replace(after.Settings.Explain(key, isOverride), key, cmp.Or(b.argumentFor(key), key), 1))
+			}
+		}
+	}
+	if b.change.RaisesRate {
+		add(fmt.Sprintf("%s = %d", topicconfig.Throughput, b.change.DeclaredRate))
+	}
+	return strings.Join(changes, " and ")
+}
+
+// nameTopics returns `topic "a"` or `topics "a" and "b"`.
+func nameTopics(topics []*booking) string {
+	if len(topics) == 1 {
+		return "topic " + listTopics(topics)
+	}
+	return "topics " + listTopics(topics)
+}
+
+func listTopics(topics []*booking) string {
+	var names []string
+	for _, b := range topics {
+		names = append(names, strconv.Quote(b.topic.name))
+	}
+	return enumerate(names)
+}

@@ -1,0 +1,226 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
+)
+
+// remedy is the fix in a message about an excess. It has been booked, and has passed.
+type remedy struct {
+	text string
+	// topic is empty unless the remedy is about a single topic, which the text then does not name.
+	topic string
+	// edits are those of the text's first option.
+	edits []*booking
+}
+
+// limitGroups returns the constraints that share an error.
+func (l *Ledger) limitGroups() [][]*constraint {
+	return [][]*constraint{{l.partitions}, l.replicas.all, l.storage}
+}
+
+func isExceeded(limits []*constraint) bool {
+	_, status := mostCritical(limits)
+	return status >= declaredAboveLimit
+}
+
+// remedyFor returns the fix for one exceeded constraint, or nil.
+//
+// A plan can have an error for each group of limits. Their fixes must pass together, and never name two values for one
+// setting. Each is therefore searched with the earlier ones booked, and only the first may change partitions. If that
+// leaves an error without a fix, all of them get one number of partitions.
+func (l *Ledger) remedyFor(on *constraint) *remedy {
+	groups := slices.DeleteFunc(l.limitGroups(), func(limits []*constraint) bool { return !isExceeded(limits) })
+	own := slices.IndexFunc(groups, func(limits []*constraint) bool { return slices.Contains(limits, on) })
+
+	remedies := l.remediesInTurn(groups)
+	lacking := slices.Index(remedies, nil)
+	if len(groups) == 1 || lacking < 0 {
+		return remedies[own]
+	}
+
+	joint := search{ledger: l, limits: slices.Concat(groups...), dials: []dial{partitionDial}}
+	return cmp.Or(l.excessOf(groups[lacking]).gentlestRemedy(joint), remedies[own])
+}
+
+// remediesInTurn has an element for each of some exceeded groups.
+func (l *Ledger) remediesInTurn(groups [][]*constraint) []*remedy {
+	remedies := make([]*remedy, len(groups))
+	var last *remedy
+	for i, limits := range groups {
+		if !isExceeded(limits) {
+			remedies[i] = last
+			continue
+		}
+
+		s := search{ledger: l, limits: limits, dials: []dial{timeDial, sizeDial}}
+		for j, others := range groups {
+			if j != i && isExceeded(others) {
+				s.ignored = append(s.ignored, others...)
+			}
+		}
+		if last == nil {
+			s.dials = allDials
+		}
+
+		if remedies[i] = l.excessOf(limits).gentlestRemedy(s); remedies[i] != nil {
+			last = remedies[i]
+			defer l.try(last.edits...)()
+		}
+	}
+	return remedies
+}
+
+// fraction is given by its divisor.
+type fraction int64
+
+const (
+	half    fraction = 2
+	quarter fraction = 4
+)
+
+func (f fraction) of(amount int64) int64 { return amount / int64(f) }
+
+// gentlestRemedy tries the remedies in the order that the guide describes. It returns nil if none passes.
+func (e excess) gentlestRemedy(s search) *remedy {
+	s.acceptsWarning = true
+	one := e.singleOut(s)
+	if one.topic != nil && e.on.isStorage() && e.ledger.copiesWhatItDeletes(one.topic) {
+		return &remedy{topic: one.topic.topic.name, text: "New replicas copy the whole log before retention shortens " +
+			"it. Apply the lower retention first, and raise replication_factor once Kafka has deleted the old segments."}
+	}
+
+	if found := e.keeping(half, one); found != nil && !e.hasEqual(one.topic) {
+		return found
+	}
+	if found := e.capAll(s); found != nil {
+		return found
+	}
+	if found := e.keeping(quarter, one); found != nil {
+		return found
+	}
+
+	if one.topic != nil && e.isMostOfPlan(e.addedBy(one.topic)) {
+		anyOption := func(option) bool { return true }
+		if found := cmp.Or(e.offer(one, anyOption), e.shrinkSegments(s, one.topic)); found != nil {
+			return found
+		}
+	}
+	return e.undo(s)
+}
+
+// single is the largest topic without which the plan would fit, and its options.
+type single struct {
+	topic *booking // nil if there is none
+	// careful options also pass without a warning.
+	careful, lenient []option
+}
+
+func (e excess) singleOut(s search) single {
+	l := e.ledger
+	i := slices.IndexFunc(e.growers, func(b *booking) bool {
+		defer l.try(l.undone(b))()
+		return !isExceeded(s.limits)
+	})
+	if i < 0 {
+		return single{}
+	}
+
+	careful, b := s, e.growers[i]
+	careful.acceptsWarning = !e.on.isStorage()
+	return single{topic: b, careful: careful.options(b), lenient: s.options(b)}
+}
+
+// hasEqual reports whether another topic adds exactly as much, as the topics of one for_each do.
+func (e excess) hasEqual(b *booking) bool {
+	return slices.ContainsFunc(e.growers, func(other *booking) bool {
+		return other != b && e.addedBy(other) == e.addedBy(b)
+	})
+}
+
+// keeping offers the options that leave a topic a share of its growth, and of the value that it has asked for.
+func (e excess) keeping(kept fraction, one single) *remedy {
+	return e.offer(one, func(o option) bool {
+		keepsValue := o.value >= kept.of(o.planned) || e.isMostOfPlan(e.addedBy(one.topic))
+		return keepsValue && e.isFair(kept, o.edit)
+	})
+}
+
+// offer names the acceptable options of a topic, and prefers the careful ones.
+func (e excess) offer(one single, isAcceptable func(option) bool) *remedy {
+	for _, options := range [][]option{one.careful, one.lenient} {
+		options = slices.DeleteFunc(slices.Clone(options), func(o option) bool { return !isAcceptable(o) })
+		if len(options) > 0 {
+			text := describeOptions(options) + e.describeReassignment()
+			return &remedy{text: text, topic: one.topic.topic.name, edits: []*booking{options[0].edit}}
+		}
+	}
+	return nil
+}
+
+func (e excess) isMostOfPlan(added int64) bool {
+	return len(e.growers) == 1 || added > half.of(e.added)
+}
+
+// isFair reports whether the edited topics keep a share of what the plan adds to them. If they are most of the plan,
+// it is enough that they keep a quarter, or as much as the largest other topic gets.
+func (e excess) isFair(kept fraction, edits ...*booking) bool {
+	var before, after, largestOther int64
+	isEdited := map[*topic]bool{}
+	for _, edit := range edits {
+		isEdited[edit.topic] = true
+		before = saturating.Add(before, e.addedBy(e.ledger.bookings[edit.topic.name]))
+		after = saturating.Add(after, e.addedBy(edit))
+	}
+	if i := slices.IndexFunc(e.growers, func(b *booking) bool { return !isEdited[b.topic] }); i >= 0 {
+		largestOther = e.addedBy(e.growers[i])
+	}
+
+	return after >= kept.of(before) || e.isMostOfPlan(before) && after >= min(quarter.of(before), largestOther)
+}
+
+// shrinkSegments is for a new topic whose segments alone are too large.
+func (e excess) shrinkSegments(s search, b *booking) *remedy {
+	key, edit := e.ledger.withTinySegments(b)
+	if edit == nil || !slices.Contains(s.dials, sizeDial) || !s.passes(edit) {
+		return nil
+	}
+
+	text := fmt.Sprintf("Lower %q, %q and %q, or %s.",
+		key, topicconfig.SegmentBytes, topicconfig.SegmentIndexBytes, e.ledger.howToMakeRoom(e.on))
+	return &remedy{text: text, topic: b.topic.name, edits: []*booking{edit}}
+}
+
+// undo takes back one change on all existing topics that have it, or else the changes of all existing topics. A plan
+// that only raises declared rates describes traffic that exists anyway, so undoing it would free nothing.
+func (e excess) undo(s search) *remedy {
+	l := e.ledger
+	changed := slices.DeleteFunc(l.growersOn(s.limits), func(b *booking) bool { return describeChanges(b) == "" })
+	if len(changed) == 0 || e.on.judge() != exceeded {
+		return nil
+	}
+
+	for _, group := range append(groupBy(changed, describeChanges), changed) {
+		found := &remedy{}
+		for _, b := range group {
+			found.edits = append(found.edits, l.undone(b))
+		}
+		if !s.withoutMargin().passes(found.edits...) {
+			continue
+		}
+
+		if len(group) == 1 {
+			found.topic = group[0].topic.name
+		}
+		found.text = fmt.Sprintf("%s Undo that, or %s.", describeGrowth(group), l.howToMakeRoom(e.on))
+		return found
+	}
+	return nil
+}

@@ -1,0 +1,75 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit_test
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+)
+
+// several returns equal changes of topics whose names are a prefix and a number.
+func several(prefix string, count int, state plan.State, declared int64) (changes []storagelimit.Proposal) {
+	for i := range count {
+		changes = append(changes, change(fmt.Sprint(prefix, i), state, declared))
+	}
+	return changes
+}
+
+// remedyScenarios have three disks of 10 GiB, of which 8,704 MiB may be used. At 36,409 B/s, a topic with one replica
+// puts 1,000 MiB a day on each disk.
+func remedyScenarios() (all []scenario) {
+	const rate = 36_409
+	add := func(name string, f *fixture, s storagelimit.Settings, want string, changes ...[]storagelimit.Proposal) {
+		all = append(all, scenario{name, f, s, slices.Concat(changes...), rejected, want})
+	}
+	disks := func() *fixture { return newFixture(3, 10*gib) }
+	one := func(name string, state plan.State, declared int64) []storagelimit.Proposal {
+		return []storagelimit.Proposal{change(name, state, declared)}
+	}
+
+	add("equal topics share a small cut", disks(), measured, `(8 days) on the 10 new topics`,
+		several("t", 10, timed(9), rate/10))
+	add("the largest of several keeps half", disks(), measured,
+		`adds the most: 2.9 GiB. To fit, set "retention.ms" = "864000000" (10 days)`,
+		one("large", timed(15), rate/5), several("t", 10, timed(13), rate/20))
+	add("two topics dwarf the rest", disks(), measured, `(4 days) on topics "t0" and "t1".`,
+		several("t", 2, timed(30), rate), several("small", 3, timed(30), rate/1000))
+	add("a cap is not absurdly low", disks(), measured, "The plan must shrink by",
+		several("t", 10, timed(7), rate))
+	add("a cap below a day keeps a quarter", disks(), measured, `(20 hours) on the 10 new topics`,
+		several("t", 10, timed(2), rate))
+	add("time comes before size", disks(), measured, `"retention.ms" = "172800000" (2 days) on the 4 new`,
+		several("t", 4, topic(3, 1, 7*day, 4*gib), rate))
+	add("size comes before partitions", disks(), capacity(30*gib, 85), `(1.0 GiB) on the 4 new topics`,
+		several("t", 4, sized(6, 1, 2048), 0))
+	add("only partitions shrink compacted topics", disks(), capacity(30*gib, 85), "partitions = 6 on the 4 new",
+		several("t", 4, topic(12, 1, day, unlimited, "cleanup.policy=compact"), 0))
+
+	// Each existing topic is written at 30 MiB a day.
+	existing := disks().with("longer", timed(5), 30*mib, 3*day).with("shorter", timed(9), 30*mib, 3*day)
+	add("a cap takes nothing that a topic has", existing, measured,
+		`(2 days) on the 4 new topics that exceed it: "t0", "t1", "t2" and "t3". Keep today's higher value on `+
+			`topic "longer". Leave topic "shorter" as planned.`,
+		several("t", 4, timed(7), rate), one("longer", timed(7), 0), one("shorter", topic(3, 2, 8*day, unlimited), 0))
+
+	tiered := topic(3, 1, 90*day, unlimited, "remote.storage.enable=true", fmt.Sprint("local.retention.ms=", 7*day))
+	add("a cap spares the remote tier", disks(), measured,
+		`on the 2 new untiered topics that exceed it: "a0" and "a1", and "local.retention.ms" = "172800000"`,
+		several("a", 2, timed(7), rate), several("b", 2, tiered, rate))
+
+	// The topic is created before its second resource makes it tiered.
+	add("a total retention stays above the local one", disks(), measured, `To fit, set "retention.bytes"`,
+		[]storagelimit.Proposal{{
+			Topic: "t", DeclaredRate: 2 * rate, HasTierResource: true, States: []plan.State{timed(90), tiered},
+		}})
+
+	both := capacity(30*gib, 85)
+	both.MaxPartitions = 40
+	add("two errors agree on the partitions", disks(), both, "To fit, set partitions = 25.",
+		one("t", topic(50, 1, day, unlimited, "cleanup.policy=compact"), 0))
+	return all
+}
