@@ -61,6 +61,10 @@ var otherHarmlessWeeks = []namedWorkload{
 	{"DeleteRecords, and 0.15% a day continues", 168, daily(0.15), emptiedAt(0)},
 	{"3.8% a day, from 3 to 6 partitions", 168, daily(3.8), partitionsAt(0, 6)},
 	{"3.8% a day, from 3 to 12 partitions", 168, daily(3.8), partitionsAt(0, 12)},
+	{
+		"1.4% a day, to 12 partitions, then kept longer", 504, daily(1.4),
+		both(partitionsAt(0, 12), retentionBefore(48, 168)),
+	},
 	{"3.8% a day, to 6 and then to 12 partitions", 168, daily(3.8), both(partitionsAt(0, 6), partitionsAt(48, 12))},
 	{"3.8% a day, to 6 partitions, days not counted", 168, daily(3.8), both(partitionsAt(0, 6), unsampled)},
 	{"3.8% a day, to 6 partitions, of which 3 are used", 168, daily(3.8), both(partitionsAt(0, 6), onlyUsing(3))},
