@@ -16,6 +16,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/placement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
 const (
@@ -109,6 +110,41 @@ func TestWorkloads_AddedPartitionsHideNoIncident(t *testing.T) {
 				t.Errorf("%s: named in the hours %s, and rejected in %s", w.name, played.named, played.rejected)
 				break
 			}
+		}
+	}
+}
+
+// The table only plans an unrelated topic, for which the high rate does not count. Here the topic itself goes from 7 to
+// 21 days. At 1.4% a day, it then fills the disk to 80%, and at the 2.5% of a busy day it would just overflow.
+func TestWorkloads_AddedPartitionsKeepTheRateOfTheBusiestDay(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	once, twice := partitionsAt(0, 12), both(partitionsAt(-48, 6), partitionsAt(0, 12))
+	busyFrom := func(hour int64) pattern { return daily(1.2).plus(loadAt(hour, 1.3, 24)) }
+
+	for _, test := range []struct {
+		namedWorkload
+		want string
+	}{
+		{namedWorkload{"steady", weekHours, daily(1.4), once}, passes},
+		{namedWorkload{"steady, two additions", weekHours, daily(1.4), twice}, passes},
+		{namedWorkload{"busy before the addition", weekHours, busyFrom(-48), once}, mayFill},
+		{namedWorkload{"busy after the addition", weekHours, busyFrom(24), once}, mayFill},
+		{namedWorkload{"busy before two additions", weekHours, busyFrom(-96), twice}, mayFill},
+		{namedWorkload{"busy between two additions", weekHours, busyFrom(-48), twice}, mayFill},
+	} {
+		w := test.untilMonday(workloadDiskBytes)
+		for range 48 {
+			test.playHour(w)
+		}
+
+		f := w.report()
+		longer := f.With(f.Topics["watched"], topicconfig.Alteration{
+			Set: topicconfig.Settings{topicconfig.RetentionMs: fmt.Sprint(21 * day)},
+		})
+		_, problems := f.plan(measured, change("watched", longer, 0))
+		if got, detail := verdict(problems); got != test.want {
+			t.Errorf("%s: got %q, want %q\n%s", test.name, got, test.want, detail)
 		}
 	}
 }

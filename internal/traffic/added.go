@@ -46,22 +46,23 @@ func (l Log) Additions() (all []Addition) {
 }
 
 // handOver keeps traffic that has moved to added partitions from counting twice. The old partitions give up no more
-// than the added ones count, so that a weekend after the addition does not make the topic look quiet. They keep their
-// high rate, because producers may return to them.
-func (a Addition) handOver(rates Estimates, histories []history) {
+// than the added ones count, so that a weekend after the addition does not make the topic look quiet. next is the first
+// partition of the following addition, which hands over by itself.
+func (a Addition) handOver(rates Estimates, histories []history, next int) {
 	if a.AgeMs >= units.WeekMs { // no rate rests on earlier records
 		return
 	}
 
 	old, added := rates[:a.First].sum(), rates[a.First:].sum()
-	taken := cmp.Or(added.Expected, added.Current)
+	taken, takenHigh := cmp.Or(added.Expected, added.Current), rates[a.First:next].sum().High
 	for id, since := range a.ratesSince(histories, taken) {
 		before, e := rates[id], &rates[id]
 		partOf := func(rate int64) int64 { return saturating.MulDiv(rate, before.Expected, max(old.Expected, 1)) }
 		least := min(since, before.Expected)
 
 		e.Expected = max(least, before.Expected-partOf(taken))
-		e.handedOver = max(e.handedOver, partOf(added.High))
+		// The busiest day was either before the addition, when the added partitions had nothing, or since.
+		e.High = max(e.Expected, min(since, before.High), before.High-partOf(takenHigh))
 		if before.Current <= before.Expected { // a rise was measured on the latest records
 			e.Current = max(min(least, before.Current), before.Current-partOf(added.Current))
 		}
