@@ -196,6 +196,10 @@ func TestSummary(t *testing.T) {
 	live := mskExample(t)
 	idle := live
 	idle.Stop, idle.Version = hour, topicconfig.Version{Major: 3, Minor: 6}
+	ibm := func(ms string) retention.Scenario {
+		limits := rules(t, "retention.ms", ms, "retention.bytes", "1073741824", "segment.bytes", "536870912")
+		return retention.Scenario{Rules: limits, BytesPerSecond: 2427}
+	}
 
 	for _, tt := range []struct {
 		scenario retention.Scenario
@@ -229,12 +233,15 @@ func TestSummary(t *testing.T) {
 		},
 		{
 			retention.Scenario{Rules: rules(t, "retention.bytes", "10737418240"), BytesPerSecond: mib},
-			"Kept for only 3 h 12 min instead of 7 d, because a partition keeps 10 GiB.",
+			"Kept for only 2 h 50 min to 3 h 12 min instead of 7 d, because a partition keeps 10 GiB.",
 		},
 		{
 			retention.Scenario{Rules: tenGiB, BytesPerSecond: mib},
-			"Kept for up to 3 h 12 min, until 10 GiB of newer records are written.",
+			"Kept for 2 h 50 min to 3 h 12 min, until 10 GiB of newer records are written.",
 		},
+		// IBM's example has 200 MiB a day. That is 1 GiB in 5.12 days, and a segment of 512 MiB in another 2.56.
+		{ibm("604800000"), "Kept for 5 d 2 h to 7 d 16 h instead of 7 d, because a partition keeps 1 GiB."},
+		{ibm("2592000000"), "Kept for only 5 d 2 h to 7 d 16 h instead of 30 d, because a partition keeps 1 GiB."},
 		{
 			retention.Scenario{Rules: tenGiB, BytesPerSecond: kib, Stop: hour},
 			"Kept forever, because too little data follows the first segment to reach retention.bytes.",
@@ -261,8 +268,8 @@ func TestSummary(t *testing.T) {
 		{apsara(t, 8*kib, 0, 80), "Kept for 3 d, but up to 4 d 12 h, because a segment stays active for 1 d 12 h."},
 		{
 			apsara(t, 8*kib, 0, 87),
-			"Kept for only 1 d 12 h instead of 3 d, because ApsaraMQ deletes the oldest segments while its disk is " +
-				"87 % full.",
+			"Kept for only 0 ms to 1 d 12 h instead of 3 d, because ApsaraMQ deletes the oldest segments while its " +
+				"disk is 87 % full.",
 		},
 		{
 			apsara(t, 0, 0, 0),

@@ -10,7 +10,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// Summary explains how long the first record of a segment can be kept and why, and how to delete it sooner.
+// Summary explains how long records are kept at least and at most, and why, and how to delete them sooner.
 func Summary(s Scenario) string {
 	e := newEngine(s, true).atWorst()
 	l := e.lifecycleOf(0)
@@ -39,7 +39,7 @@ func Summary(s Scenario) string {
 	return text
 }
 
-// headline compares the configured retention with the age that the first record reaches.
+// headline compares the configured retention with the ages that the last and the first record of a segment reach.
 func (e engine) headline(l lifecycle) string {
 	age, reason := l.deletedAt()-e.Start, l.reason[DeletedLocally]
 	if l.at[Copied] != Never {
@@ -47,22 +47,26 @@ func (e engine) headline(l lifecycle) string {
 	}
 
 	ms, timed := e.Rules.RetentionMs.Bounded()
-	instead := ""
+	only, instead := "", ""
 	if timed {
 		instead = " instead of " + FormatDuration(ms)
 	}
+	if timed && age < ms {
+		only = "only "
+	}
 
+	// A segment is deleted as a whole, so its last record only lives until the deletion is due.
 	bytes, _ := e.Rules.RetentionBytes.Bounded()
 	switch {
 	case reason == BySize && !timed:
-		return fmt.Sprintf("Kept for up to %s, until %s of newer records are written.", FormatDuration(age),
-			units.FormatBytes(bytes))
-	case reason == BySize && age < ms:
-		return fmt.Sprintf("Kept for only %s%s, because a partition keeps %s.",
-			FormatDuration(age), instead, units.FormatBytes(bytes))
-	case reason == ByDisk && (!timed || age < ms):
-		return fmt.Sprintf("Kept for only %s%s, because %s deletes the oldest segments while its disk is %d %% full.",
-			FormatDuration(age), instead, e.Cleanup.Service, e.DiskUsedPercent)
+		return fmt.Sprintf("Kept for %s, until %s of newer records are written.",
+			formatRange(e.timeToWrite(bytes), age), units.FormatBytes(bytes))
+	case reason == BySize:
+		return fmt.Sprintf("Kept for %s%s%s, because a partition keeps %s.",
+			only, formatRange(e.timeToWrite(bytes), age), instead, units.FormatBytes(bytes))
+	case reason == ByDisk:
+		return fmt.Sprintf("Kept for %s%s%s, because %s deletes the oldest segments while its disk is %d %% full.",
+			only, formatRange(0, age), instead, e.Cleanup.Service, e.DiskUsedPercent)
 	case FormatDuration(age) == FormatDuration(ms):
 		return fmt.Sprintf("Kept for %s.", FormatDuration(ms))
 	}
@@ -122,6 +126,14 @@ func (e engine) explainNeverDeleted() string {
 	}
 
 	return "too little data follows the first segment to reach retention.bytes"
+}
+
+func formatRange(leastMs, mostMs int64) string {
+	least, most := FormatDuration(leastMs), FormatDuration(mostMs)
+	if least == most {
+		return most
+	}
+	return least + " to " + most
 }
 
 // FormatDuration formats a duration, truncated to its two largest units.

@@ -14,25 +14,55 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
-func TestSummary_NoRecordOutlivesIt(t *testing.T) {
-	testenv.SkipShort(t)
-	t.Parallel()
+// forSteadyScenarios checks random scenarios on every platform.
+func forSteadyScenarios(t *testing.T, check func(t *testing.T, s retention.Scenario, lived ages)) {
+	t.Helper()
 	variants := []platform.Platform{platform.MSKServerless, platform.ApsaraMQServerless, platform.ConfluentCloud}
 	random := rand.New(rand.NewPCG(1, 0))
 
 	for _, p := range append(platform.All(), variants...) {
-		for range 300 {
-			s := steadyScenario(random, p)
-			summary, oldest := retention.Summary(s), oldestRecord(random, s)
-			exact, _ := retention.Forecast(s).MaxAge.Bounded()
-
-			// Like a person's age, that of the summary is in completed units.
-			if stated, unit := statedAge(t, summary); oldest > exact || oldest/unit > stated/unit {
-				t.Fatalf("%s: a record lives for %d ms, but the maximum is %d, and: %s\n%+v",
-					p.Title, oldest, exact, summary, s)
+		t.Run(p.Title, func(t *testing.T) {
+			for range 300 {
+				s := steadyScenario(random, p)
+				check(t, s, agesAtDeletion(random, s))
 			}
-		}
+		})
 	}
+}
+
+func TestSummary_NoRecordOutlivesIt(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	forSteadyScenarios(t, func(t *testing.T, s retention.Scenario, lived ages) {
+		summary := retention.Summary(s)
+		exact, _ := retention.Forecast(s).MaxAge.Bounded()
+
+		// Like a person's age, that of the summary is in completed units.
+		if stated, unit := statedAge(t, longestAge, summary); lived.most > exact || lived.most/unit > stated/unit {
+			t.Fatalf("a record lives for %d ms, but the maximum is %d, and: %s\n%+v", lived.most, exact, summary, s)
+		}
+	})
+}
+
+func TestSummary_NoRecordIsDeletedSooner(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	forSteadyScenarios(t, func(t *testing.T, s retention.Scenario, lived ages) {
+		summary := retention.Summary(s)
+		stated, unit := statedAge(t, shortestAge, summary)
+		if lived.least < stated {
+			t.Fatalf("a record is deleted after %d ms, but: %s\n%+v", lived.least, summary, s)
+		}
+
+		// Some record is deleted by the first cleanup after that age, so the summary is not merely cautious.
+		interval := s.CheckMs
+		if s.DiskUsedPercent < s.Cleanup.DailyBelowPercent {
+			interval = day
+		}
+		if lived.least > stated+unit+interval {
+			t.Fatalf("every record lives for %d ms, but: %s\n%+v", lived.least, summary, s)
+		}
+	})
 }
 
 // steadyScenario has rates and sizes that fill a segment in whole seconds.
@@ -56,9 +86,12 @@ func steadyScenario(random *rand.Rand, p platform.Platform) retention.Scenario {
 	return s
 }
 
-// oldestRecord writes a log, runs the cleanups by the clock, and returns the highest age that they find in the first
+// ages are those of the youngest and the oldest record that were deleted.
+type ages struct{ least, most int64 }
+
+// agesAtDeletion writes a log, runs the cleanups by the clock, and returns the ages that they find in the first
 // segments. In a tiered topic, the remote tier's cleanup ends the life of a record.
-func oldestRecord(random *rand.Rand, s retention.Scenario) (oldest int64) {
+func agesAtDeletion(random *rand.Rand, s retention.Scenario) ages {
 	now, interval := random.Int64N(s.TaskMs), s.CheckMs
 	switch {
 	case s.Rules.Tiered:
@@ -81,7 +114,7 @@ func oldestRecord(random *rand.Rand, s retention.Scenario) (oldest int64) {
 		return now > newest && (isPurged || isTooLarge || now-newest > ms)
 	}
 
-	newest := s.Start
+	newest, lived := s.Start, ages{least: retention.Never}
 	for range 30 {
 		first := newest
 		for !rolls(first, newest) {
@@ -90,22 +123,29 @@ func oldestRecord(random *rand.Rand, s retention.Scenario) (oldest int64) {
 		for !isDeletable(newest) {
 			now += interval
 		}
-		oldest = max(oldest, now-first)
+		lived = ages{min(lived.least, now-newest), max(lived.most, now-first)}
 	}
-	return oldest
+	return lived
 }
 
-var ageInSummary = regexp.MustCompile(`^Kept for (?:[^,]+, but )?(?:up to |only )?(\d+) (d|h|min)(?: (\d+))?`)
+const agePattern = `(\d+) (d|h|min|s|ms)\b(?: (\d+))?`
 
-// statedAge returns the highest age that a summary allows, and the unit of its second number.
-func statedAge(t *testing.T, summary string) (age, unit int64) {
+var (
+	shortestAge = regexp.MustCompile(`^Kept for (?:only )?` + agePattern)
+	longestAge  = regexp.MustCompile(`^Kept for (?:[^,.]+, but up to |[^,.]+ to |only )?` + agePattern)
+)
+
+// statedAge returns an age in a summary, and the unit of its second number.
+func statedAge(t *testing.T, which *regexp.Regexp, summary string) (age, unit int64) {
 	t.Helper()
-	match := ageInSummary.FindStringSubmatch(summary)
+	match := which.FindStringSubmatch(summary)
 	if match == nil {
 		t.Fatalf("no age in %q", summary)
 	}
 
-	units := map[string][2]int64{"d": {day, hour}, "h": {hour, minute}, "min": {minute, 1000}}[match[2]]
+	units := map[string][2]int64{
+		"d": {day, hour}, "h": {hour, minute}, "min": {minute, 1000}, "s": {1000, 1000}, "ms": {1, 1},
+	}[match[2]]
 	large, _ := strconv.ParseInt(match[1], 10, 64)
 	small, _ := strconv.ParseInt(match[3], 10, 64) // 0 if it is omitted
 	return large*units[0] + small*units[1], units[1]
