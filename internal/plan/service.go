@@ -125,10 +125,10 @@ func checkFixedSettings(p platform.Platform, change Change) []problem.Problem {
 	return problems
 }
 
-// checkStorageSettings is only for new topics, because the storage of an existing one may have been chosen elsewhere.
+// checkStorageSettings warns about new values that the assumed storage ignores.
 func checkStorageSettings(c *Cluster, change Change) []problem.Problem {
 	storage := c.StorageOf(c.Result(change))
-	if change.Before != nil || storage.IsConfigurable || change.After.Unknown[topicconfig.CleanupPolicy] {
+	if storage.IsConfigurable || change.After.Unknown[topicconfig.CleanupPolicy] {
 		return nil
 	}
 
@@ -139,13 +139,21 @@ func checkStorageSettings(c *Cluster, change Change) []problem.Problem {
 	if len(ignored) == 0 {
 		return nil
 	}
-	return []problem.Problem{problem.Warnf(ignored[0], "Topic settings may have no effect on this platform",
+
+	const title = "Topic settings may have no effect on this platform"
+	if change.Before != nil { // its storage may have been chosen elsewhere
+		return []problem.Problem{problem.Warnf(ignored[0], title,
+			"If topic %q has %s storage, %s uses the settings of the instance, but the provider counts on the planned "+
+				"ones. Look up the topic's storage type in the service's console, and remove %s if it is %[2]s storage.",
+			change.After.Name, storage.Name, c.Platform.Title, strings.Join(ignored, ", "))}
+	}
+	return []problem.Problem{problem.Warnf(ignored[0], title,
 		"Topic %q gets %s storage, for which %s uses the settings of the instance. Remove %s, or create the topic "+
 			"with another storage type in the service's console and import it.",
 		change.After.Name, storage.Name, c.Platform.Title, strings.Join(ignored, ", "))}
 }
 
-// checkStorageReplicas is only for new topics, like [checkStorageSettings].
+// checkStorageReplicas is only for new topics, because the storage of an existing one may have been chosen elsewhere.
 func checkStorageReplicas(c *Cluster, change Change) []problem.Problem {
 	storage, factor := c.StorageOf(c.Result(change)), change.After.ReplicationFactor
 	if change.Before != nil || !change.Known() || storage.ReplicationFactor == 0 ||

@@ -97,6 +97,30 @@ func TestCheck_ServiceRulesForExistingTopics(t *testing.T) {
 	}
 }
 
+// ApsaraMQ is assumed to give cloud storage to a topic with one replica.
+func TestCheck_WarnsThatAnExistingTopicMayIgnoreItsRetention(t *testing.T) {
+	t.Parallel()
+	for replicas, want := range map[int64]string{1: "Topic settings may have no effect on this platform", 3: ""} {
+		c := cluster(map[string]topicconfig.Settings{"abc": nil})
+		live := c.Topics["abc"]
+		live.ReplicationFactor, live.MaxReplicas = replicas, replicas
+		c.Platform, c.Topics["abc"] = platform.ApsaraMQ, live
+
+		before := topicConfig("abc", 3, replicas, nil)
+		after := topicConfig("abc", 3, replicas, settingsOf("retention.ms=3600000"))
+		after.BytesPerSecond = 400 << 30 / 86_400
+		change := c.Diff(&before, after)
+		if found := append(c.Check(change), problem.Problem{})[0]; found.Title != want {
+			t.Errorf("%d replicas: %+v", replicas, found)
+		}
+
+		c.Topics["abc"] = c.Result(change)
+		if problems := c.Check(c.Diff(&after, after)); len(problems) > 0 {
+			t.Errorf("%d replicas, applied: %+v", replicas, problems)
+		}
+	}
+}
+
 func TestSuggestedRetention_StaysBelowTheTotalOnMSK(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {
