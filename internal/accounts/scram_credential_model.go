@@ -77,6 +77,24 @@ func (m *scramModel) needsWrite(state *scramModel) bool {
 	return newPassword || newVersion
 }
 
+// defaultIterations returns the iterations of an existing credential that configures none. m has the schema's default.
+// Kafka only changes them together with the password, so the default waits until that is set anyway.
+func (m *scramModel) defaultIterations(state *scramModel) types.Int64 {
+	if state.Iterations.IsNull() || state.Iterations.Equal(m.Iterations) {
+		return m.Iterations
+	}
+
+	kept := *m
+	kept.Iterations = state.Iterations
+	switch {
+	case m.password().IsNull() || !kept.needsWrite(state):
+		return state.Iterations
+	case !m.hasIdentity() || m.Password.IsUnknown() || m.PasswordWOVersion.IsUnknown():
+		return types.Int64Unknown() // the apply may find nothing to set
+	}
+	return m.Iterations
+}
+
 // mayChangePasswordUnseen reports whether a write could change the password although the diff shows no rotation.
 func (m *scramModel) mayChangePasswordUnseen(state *scramModel) bool {
 	rotates := !state.PasswordWOVersion.IsNull() && !state.PasswordWOVersion.Equal(m.PasswordWOVersion)

@@ -64,7 +64,8 @@ func (r *scramCredentialResource) Schema(_ context.Context, _ resource.SchemaReq
 			},
 			"iterations": schema.Int64Attribute{
 				MarkdownDescription: "The number of hash iterations, from 4096 to 16384. Changing it sets the " +
-					"password again. Default: `4096`, or the current number if no password is configured.",
+					"password again. Default: `4096`, but an existing credential keeps its number until its " +
+					"password is set.",
 				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Computed:   true,
@@ -157,12 +158,11 @@ func (m *scramModel) keepPriorValues(
 		resp.Diagnostics.Append(resp.Plan.SetAttribute(ctx, path.Root("mechanism"), state.Mechanism)...)
 	}
 
-	// Kafka cannot change the iterations without the password, so their default needs one.
 	var configured types.Int64
 	resp.Diagnostics.Append(config.GetAttribute(ctx, path.Root("iterations"), &configured)...)
-	if configured.IsNull() && m.password().IsNull() && !state.Iterations.IsNull() {
-		m.Iterations = state.Iterations
-		resp.Diagnostics.Append(resp.Plan.SetAttribute(ctx, path.Root("iterations"), state.Iterations)...)
+	if configured.IsNull() {
+		m.Iterations = m.defaultIterations(state)
+		resp.Diagnostics.Append(resp.Plan.SetAttribute(ctx, path.Root("iterations"), m.Iterations)...)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -128,6 +129,32 @@ func TestScramCredential_ImportWithoutAPasswordKeepsTheIterations(t *testing.T) 
 
 	w.ExpectError(orders("iterations = 4096"), titleNoPassword)
 	w.ExpectPlan(orders(`password = "a-secret"`), "8192 -> 4096")
+}
+
+func TestScramCredential_KeepsTheIterationsUntilThePasswordIsSet(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	w := onWriteOnly(t, plainKafka(fake))
+	orders := func(body string) string { return tftest.ScramUser("a", "orders", "512", body) }
+	expectIterations := func(want string) {
+		t.Helper()
+		kafkatest.ExpectObjects(t, kafkatest.NewAuditor(t, fake.Bootstrap()).Credentials(), "orders SCRAM-SHA-512 "+want)
+	}
+	tftest.WithProvider(t, plainKafka(fake)).ApplyConfig(orders("password = \"a-secret\"\niterations = 8192"))
+
+	imported := fmt.Sprintf("import {\n  to = %s\n  id = \"orders|SCRAM-SHA-512\"\n}\n", userA)
+	w.ApplyConfig(imported+orders(`password_wo = "another"`)).Contains(t, "1 imported, 0 added, 0 changed")
+	expectIterations("8192")
+
+	// Only the apply learns whether an unknown version sets the password.
+	w.Converge(orders(tftest.WriteOnlyPassword("another", 1) + "\niterations = 8192"))
+	unknownVersion := orders("password_wo = \"another\"\npassword_wo_version = terraform_data.version.output")
+	w.Converge(unknownUntilApply("version", "1") + unknownVersion)
+	expectIterations("8192")
+
+	w.Converge(unknownUntilApply("version", "2") + unknownVersion)
+	expectIterations("4096")
 }
 
 func TestScramCredential_RenameOntoAnExistingUser(t *testing.T) {
