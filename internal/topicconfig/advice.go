@@ -155,11 +155,12 @@ func adviseManySegments(c *check) *advice {
 		limit = min(ms, limit)
 	}
 
-	// With segments of the default size, a huge limit is a safety cap and not a plan to fill it.
+	// With segments of Kafka's or the cluster's default size, a huge limit is a safety cap and not a plan to fill it.
 	segment, ok := c.number(key)
 	defaultValue, _ := KafkaDefaults().Integer(key)
 	segments := float64(limit) / float64(segment) * float64(c.Load.ReplicasPerBroker)
-	if !ok || segment >= defaultValue || segments <= maxSegments {
+	isDefault := segment >= defaultValue || key == SegmentBytes && !c.Overridden[key]
+	if !ok || isDefault || segments <= maxSegments {
 		return nil
 	}
 	return &advice{

@@ -218,6 +218,10 @@ var ruleCases = []struct {
 			"replicas=50 retention.bytes=9000000000000",
 		},
 		{"", "replicas=9 segment.ms=60000", "replicas=9 segment.ms=60000 tiered local.retention.ms=86400000"},
+		{ // a safety cap of 750 GiB, and a cluster whose default is 128 MiB
+			"", "replicas=10 segment.bytes=134217728 retention.bytes=805306368000",
+			"replicas=10 segment.bytes=134217728 retention.bytes=805306368000 inherited=segment.bytes",
+		},
 	}},
 	{"Retention appears to be in seconds", []boundary{
 		{"", "retention.ms=604800", "retention.ms=604801"},
