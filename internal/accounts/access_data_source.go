@@ -7,11 +7,10 @@ import (
 	"context"
 	"strings"
 
-	"github.com/hashicorp/terraform-plugin-framework-validators/stringvalidator"
+	"github.com/hashicorp/terraform-plugin-framework-validators/datasourcevalidator"
 	"github.com/hashicorp/terraform-plugin-framework/datasource"
 	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/path"
-	"github.com/hashicorp/terraform-plugin-framework/schema/validator"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
@@ -19,7 +18,10 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
-var _ datasource.DataSourceWithConfigure = (*accessDataSource)(nil)
+var (
+	_ datasource.DataSourceWithConfigure        = (*accessDataSource)(nil)
+	_ datasource.DataSourceWithConfigValidators = (*accessDataSource)(nil)
+)
 
 // accessDataSource reads the effective permissions on a topic or group.
 type accessDataSource struct {
@@ -70,7 +72,6 @@ func (d *accessDataSource) Schema(
 			"topic": schema.StringAttribute{
 				MarkdownDescription: "The name of a topic. The topic does not have to exist.",
 				Optional:            true,
-				Validators:          []validator.String{stringvalidator.ExactlyOneOf(path.MatchRoot("group"))},
 			},
 			"group":    schema.StringAttribute{MarkdownDescription: "The ID of a consumer group.", Optional: true},
 			"wait_for": tfvalue.WaitForAttribute(),
@@ -92,6 +93,12 @@ func (d *accessDataSource) Schema(
 				MarkdownDescription: "`clients` as text, one entry per line.", Computed: true,
 			},
 		},
+	}
+}
+
+func (d *accessDataSource) ConfigValidators(context.Context) []datasource.ConfigValidator {
+	return []datasource.ConfigValidator{
+		datasourcevalidator.ExactlyOneOf(path.MatchRoot("topic"), path.MatchRoot("group")),
 	}
 }
 

@@ -262,3 +262,24 @@ func TestDataSources_Errors(t *testing.T) {
 	w.Write("data \"kafkastorage_topics\" \"all\" {\n  name_regex = \"orders(\"\n}\n")
 	w.MustRun(tftest.Failure, "validate", "-no-color").Contains(t, titleRegex, `name_regex = "orders("`)
 }
+
+func TestDataSources_AccessNamesBothArguments(t *testing.T) {
+	t.Parallel()
+	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
+
+	for _, arguments := range []string{"", "topic = \"t\"\ngroup = \"g\""} {
+		w.ExpectError("data \"kafkastorage_access\" \"t\" {\n"+arguments+"\n}\n", "", "[topic,group]")
+	}
+}
+
+func TestDataSources_PlannedTopicCannotLosePartitions(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	fake.CreateTopic(t, "t", 3, nil)
+	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
+
+	w.ExpectError(dataBlock("planned_topics = { t = { partitions = 2 } }"), "Invalid planned topic", "3 or more")
+
+	w.Write(dataBlock("planned_topics = { t = { partitions = 3 } }"))
+	w.Plan(tftest.NoChanges)
+}

@@ -257,6 +257,10 @@ func (m *plannedTopicModel) change(c *clusterInfo, name string, used []string) (
 			"set partitions and replication_factor, because the cluster's defaults cannot be read",
 		)
 	}
+	if before != nil && change.After.Partitions < before.Partitions {
+		return change, fmt.Errorf("it has %d partitions, which Kafka cannot remove; set partitions to %[1]d or more, "+
+			"or omit it", before.Partitions)
+	}
 	if change.CheckAddedPartitions() != nil {
 		return change, fmt.Errorf("one change can add at most %d partitions", plan.MaxAddedPartitions)
 	}
