@@ -60,3 +60,26 @@ func TestRealRefactoring_KeepsRemoteRecords(t *testing.T) {
 		})
 	}
 }
+
+// Without delete_remote_data_on_disable, the provider could not end the tiering, and a replacement must not ask for it.
+func TestRealRefactoring_CreatingFirstKeepsRemoteRecords(t *testing.T) {
+	testenv.SkipShort(t)
+	c := freshReal(t, realTiered)
+	w := tftest.WithProvider(t, plainKafka(c))
+	w.ApplyConfig(configured(smallSegments) + tiered(reference, smallLocal+createFirst))
+	c.fillRemoteTier()
+
+	w.Plan(tftest.Changes, "-out=saved", "-replace="+tieredT)
+	w.ExpectSavedPlanToApply().Omits(t, "Warning")
+
+	w.Taint(tieredT)
+	w.Plan(tftest.Changes, "-out=saved")
+	w.ExpectSavedPlanToApply().Omits(t, "Warning")
+
+	w.ApplyConfig(configured(smallSegments)+tiered(reference, smallLocal+allowRemoteDeletion+createFirst),
+		"-replace="+tieredT).Omits(t, "Warning")
+
+	if n := c.ConsumeAll(t, "t"); n != tieredRecords {
+		t.Errorf("read %d of %d records", n, tieredRecords)
+	}
+}

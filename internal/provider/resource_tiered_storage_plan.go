@@ -51,6 +51,10 @@ func (r *tieredStorageResource) ModifyPlan(
 	if p.state == nil { // the resource may replace one that has the same topic
 		p.tellDelete(ctx, keptTieringKey, after)
 	}
+	if p.config == nil && s.tiers.wasCreated(before) { // with create_before_destroy, its successor has the topic
+		p.tellDelete(ctx, keptTieringKey, before)
+		return
+	}
 	if p.givesUpTopic() {
 		p.planRemoval(ctx)
 		s.reportResult(ctx, p.cluster, p.result)

@@ -190,6 +190,22 @@ func (w *Workspace) Converge(configuration string) {
 	w.Plan(NoChanges).Omits(w.T, "Warning")
 }
 
+// SavePlan plans into the file "saved", and returns the output and whether the plan has passed.
+func (w *Workspace) SavePlan(flags ...string) (planned Result, passes bool) {
+	w.T.Helper()
+	planned = w.Run(append([]string{"plan", "-no-color", "-input=false", "-out=saved"}, flags...)...)
+	return planned, planned.Code == Success
+}
+
+// ExpectSavedPlanToApply asserts what a plan that passes promises: its apply succeeds, and the next plan is empty. The
+// apply is another process, in which the provider only sees the resources that change. It returns the apply's output.
+func (w *Workspace) ExpectSavedPlanToApply() Result {
+	w.T.Helper()
+	applied := w.Apply(Success, "saved")
+	w.Plan(NoChanges)
+	return applied
+}
+
 // ExpectError asserts that the plan of a configuration fails with exactly one error, which has the title and texts.
 func (w *Workspace) ExpectError(configuration, title string, texts ...string) Result {
 	w.T.Helper()
