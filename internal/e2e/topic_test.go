@@ -157,7 +157,7 @@ func TestTopicProtection_BlocksEveryKindOfDeletion(t *testing.T) {
 	w.Write(topic("t", 2, "deletion_protection = true"))
 	w.Apply(tftest.Success) // deletes the unprotected one
 	w.Destroy(tftest.Failure, "-refresh=false").Contains(t, titleProtected)
-	w.Apply(tftest.Failure, "-replace="+topicT).Contains(t, titleProtected)
+	w.Plan(tftest.Failure, "-replace="+topicT).Contains(t, titleProtected)
 
 	for _, way := range []string{"", topicAt("t", "u", 2, ""), topicAt("t", "u", 2, "deletion_protection = false")} {
 		w.ExpectError(way, titleProtected)

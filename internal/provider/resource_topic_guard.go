@@ -30,11 +30,13 @@ type topicGuard struct {
 	findings    byTopic[findings]
 }
 
-// findings are the differences between a topic and its state that earlier calls have noticed.
+// findings are what earlier calls have noticed about a topic and its state.
 type findings struct {
 	// isForeign is set if a refresh found a different topic under the name, and isRepartitioned if it found more
 	// partitions.
 	isForeign, isRepartitioned bool
+	// isProtected is set if the state has deletion protection, which the second plan of a replacement cannot see.
+	isProtected bool
 	// drift is the error of a plan that only warned about it.
 	drift []problem.Problem
 }
@@ -200,15 +202,11 @@ func stalePlan(name, what string) []problem.Problem {
 }
 
 // checkDelete rejects deleting a protected, internal or unmanaged topic. Delete calls it again, because the provider
-// sees no deletion when Terraform plans a taint or -replace. c is nil if the cluster is unknown or unreachable.
+// sees no deletion when Terraform plans a taint. c is nil if the cluster is unknown or unreachable.
 func (g *topicGuard) checkDelete(ctx context.Context, c *clusterInfo, state *topicModel) []problem.Problem {
 	name := state.name()
 	if g.protectionOf(state) == plan.Protected {
-		return []problem.Problem{problem.Errorf("", "Topic is protected from deletion",
-			"Topic %q would be deleted with all its records.\n"+
-				"If that is intended, restore its block as it was, set deletion_protection = false on this topic, "+
-				"and apply. Then plan the deletion again.\n"+
-				"If the topic is tainted, run terraform untaint ADDRESS first.", name)}
+		return topicProtected(name)
 	}
 
 	if c == nil {
@@ -219,6 +217,29 @@ func (g *topicGuard) checkDelete(ctx context.Context, c *clusterInfo, state *top
 	}
 
 	return append(c.CheckDelete(name), g.checkDeletePermission(ctx, c, name)...)
+}
+
+func topicProtected(name string) []problem.Problem {
+	return []problem.Problem{problem.Errorf("", "Topic is protected from deletion",
+		"Topic %q would be deleted with all its records.\n"+
+			"If that is intended, restore its block as it was, set deletion_protection = false on this topic, "+
+			"and apply. Then plan the deletion again.\n"+
+			"If the topic is tainted, run terraform untaint ADDRESS first.", name)}
+}
+
+// noteProtection remembers the protection of a topic's state, in case Terraform replaces the topic.
+func (g *topicGuard) noteProtection(state *topicModel) {
+	if state != nil && g.protectionOf(state) == plan.Protected {
+		g.findings.update(state.name(), func(f *findings) { f.isProtected = true })
+	}
+}
+
+// checkReplacement is for the second plan of a replacement. It rejects what Delete would reject.
+func (g *topicGuard) checkReplacement(name string) []problem.Problem {
+	if g.findings.of(name).isProtected {
+		return topicProtected(name)
+	}
+	return g.markReplacement(name)
 }
 
 // protectionOf combines the deletion_protection of a resource with that of the provider.

@@ -117,10 +117,11 @@ func (p *topicPlanner) report(problems []problem.Problem) bool {
 func (p *topicPlanner) claimNames() bool {
 	if p.replaced {
 		p.session.drafts.NoteReplacement(topicDraft(p.config.name()))
-		return p.report(p.session.guard.markReplacement(p.config.name())) // the first call claimed them
+		return p.report(p.session.guard.checkReplacement(p.config.name())) // the first call claimed them
 	}
 
 	guard, before, after := p.session.guard, p.state.name(), p.config.name()
+	guard.noteProtection(p.state)
 	return p.report(guard.checkNames(p.session.topics, "topic", before, after)) &&
 		p.report(guard.checkNew(before, after)) && p.report(guard.checkCollision(after))
 }
