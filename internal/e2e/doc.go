@@ -11,7 +11,7 @@
 //	import      imports, queries, or moves from another provider
 //	refactor    renames, moves or replaces resources
 //	plan        plans with advice, bad input or unknown values
-//	apply       applies while the cluster changes
+//	apply       applies a saved plan, also after the cluster has changed
 //	limit       plans against the storage limit
 //	loss        plans a loss of records
 //	report      reads the report

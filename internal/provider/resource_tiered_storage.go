@@ -89,6 +89,7 @@ func (r *tieredStorageResource) Read(ctx context.Context, req resource.ReadReque
 		return
 	}
 
+	r.session.phase.NoteRefresh()
 	r.session.tiers.noteRead(state.topic())
 	r.session.drafts.NoteRefresh(tieredDraft(state.topic()))
 	if err != nil {
@@ -166,6 +167,7 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 		s.changes.RecordTopic(ctx, "changed the tiered settings of", name)
 	}
 	handover.isComplete = true
+	s.markers.RemoveKind(tfrun.Declared, name)
 
 	config.ID = config.Topic
 	if config.ReservedBytes.IsUnknown() || config.RemoteReservedBytes.IsUnknown() {

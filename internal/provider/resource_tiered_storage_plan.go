@@ -150,6 +150,7 @@ func (p *tieredStoragePlanner) planCreateOrUpdate(ctx context.Context) {
 		// If the topic is replaced, these stay unknown, which makes Terraform apply the settings again.
 		p.config.ReservedBytes, p.config.RemoteReservedBytes = types.Int64Unknown(), types.Int64Unknown()
 		p.planChange(ctx, both.topic, tiers)
+		p.markRate()
 	}
 	p.resp.Diagnostics.Append(p.resp.Plan.Set(ctx, p.config)...)
 }
@@ -236,7 +237,7 @@ func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Chang
 		p.result.tiers.Settings.Set, _ = p.config.settings()
 	}
 
-	if tiers.Settings.Empty() || !p.report(s.limiter.checkTieredStorage(ctx, c, name, topic, tiers)) {
+	if tiers.Settings.Empty() || !p.checkStorage(ctx, topic, tiers) {
 		return
 	}
 	if topic == nil && !p.report(s.validator.validateSettings(ctx, c, name, tiers.Settings)) {

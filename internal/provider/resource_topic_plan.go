@@ -199,9 +199,12 @@ func (p *topicPlanner) planCreateOrUpdate(ctx context.Context) {
 	change.PartitionsDrifted = p.session.guard.findings.of(change.After.Name).isRepartitioned
 	p.config.complete(p.state, change.After)
 	p.result.change, p.result.IsNew, p.result.IsDeferred = &change, before == nil, !change.Known()
-	if !change.Empty() {
-		p.session.planned.update(change.After.Name, func(both *planned) { both.topic = change.Shared(p.session.pool) })
-	}
+	p.session.planned.update(change.After.Name, func(both *planned) {
+		both.declaredRate = new(change.After.BytesPerSecond)
+		if !change.Empty() {
+			both.topic = change.Shared(p.session.pool)
+		}
+	})
 
 	if p.state != nil && change.Empty() {
 		p.planNoOp(ctx, change, hasNewID)

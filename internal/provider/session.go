@@ -63,6 +63,8 @@ type planned struct {
 	topic     *plan.Change
 	tiers     *plan.TieredStorageChange
 	isDeleted bool
+	// declaredRate is throughput_bytes_per_second, or 0. It is nil until the topic resource is planned.
+	declaredRate *int64
 
 	tieredKey         string // a setting of the tiered storage resource that the topic's config lists, or ""
 	hasTieredResource bool

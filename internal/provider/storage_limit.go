@@ -80,16 +80,23 @@ func (l *storageLimiter) tighten(
 	return enforcement.Tighten(problems)
 }
 
-// checkTieredStorage checks a change of the tiered storage resource.
+// checkTieredStorage checks a change of the tiered storage resource. rate is the one that its topic declares, or 0.
 func (l *storageLimiter) checkTieredStorage(
-	ctx context.Context, c *clusterInfo, name string, topic *plan.Change, tiers plan.TieredStorageChange,
+	ctx context.Context, c *clusterInfo, name string, topic *plan.Change, tiers plan.TieredStorageChange, rate int64,
 ) []problem.Problem {
 	_, states := c.States(name, topic, &tiers)
-	planned := storagelimit.Proposal{Topic: name, States: states, HasTierResource: true}
+	planned := storagelimit.Proposal{Topic: name, States: states, DeclaredRate: rate, HasTierResource: true}
 	if l.settings.LimitUnknown {
 		return l.deferToApply(types.StringValue(name), planned.MayGrow(&c.Cluster))
 	}
 	return l.check(ctx, c, planned)
+}
+
+// lacksRate reports whether a topic was checked without a measured or declared rate.
+func (l *storageLimiter) lacksRate(topic string) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.ledger != nil && l.ledger.LacksRate(topic)
 }
 
 // checkDeclaredRate counts the rate of a topic for which nothing is sent to Kafka.

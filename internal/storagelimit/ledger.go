@@ -193,6 +193,12 @@ func (l *Ledger) GrowthOf(topic string) Growth {
 	}
 }
 
+// LacksRate reports whether a topic that was added has no rate, although one would count.
+func (l *Ledger) LacksRate(topic string) bool {
+	b := l.bookings[topic]
+	return b != nil && l.projects() && !b.projection(l.cluster).isKnown
+}
+
 // Totals returns what is reserved or stored now, and what counts with the plan so far.
 func (l *Ledger) Totals() (current, expected *big.Int) { return l.current.exact(), l.expected.exact() }
 

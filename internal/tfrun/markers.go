@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -30,6 +31,8 @@ const (
 	Transferred MarkerKind = "transferred"
 	// Respelled objects are planned as they are in the state, although their configuration is written differently.
 	Respelled MarkerKind = "respelled"
+	// Declared objects have a number in the configuration of a resource that the apply may not plan again.
+	Declared MarkerKind = "declared"
 )
 
 // Markers tell an apply which objects belong to resources that its plan replaces.
@@ -102,12 +105,7 @@ func (m *Markers) Add(kind MarkerKind, key any) []problem.Problem {
 		return nil
 	}
 
-	name := m.name(kind, key)
-	m.added.Store(name, true)
-	err := os.MkdirAll(m.dir, 0o755)
-	if err == nil {
-		err = os.WriteFile(filepath.Join(m.dir, name), nil, 0o600)
-	}
+	err := m.write(m.name(kind, key), nil)
 	if err == nil {
 		return nil
 	}
@@ -116,6 +114,30 @@ func (m *Markers) Add(kind MarkerKind, key any) []problem.Problem {
 		"With create_before_destroy, the apply will take this replacement for a new resource and fail: %s\n"+
 			"Set TF_DATA_DIR to a writable directory, run terraform init, and plan again.",
 		problem.Sentence(err)).Shared()}
+}
+
+// SetNumber marks an object with a number, which replaces that of any earlier plan.
+func (m *Markers) SetNumber(kind MarkerKind, key any, number int64) error {
+	return m.write(m.name(kind, key), strconv.AppendInt(nil, number, 10))
+}
+
+// Number returns the number with which an earlier process has marked the object, or 0.
+func (m *Markers) Number(kind MarkerKind, key any) int64 {
+	if !m.Has(kind, key) {
+		return 0
+	}
+
+	text, _ := os.ReadFile(filepath.Join(m.dir, m.name(kind, key))) // an unreadable marker counts as lost
+	number, _ := strconv.ParseInt(string(text), 10, 64)
+	return number
+}
+
+func (m *Markers) write(name string, content []byte) error {
+	m.added.Store(name, true)
+	if err := os.MkdirAll(m.dir, 0o755); err != nil {
+		return err
+	}
+	return os.WriteFile(filepath.Join(m.dir, name), content, 0o600)
 }
 
 // Retract deletes an object's markers if this process has added them.

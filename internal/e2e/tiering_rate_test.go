@@ -1,0 +1,112 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package e2e_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+// The topic of these tests has no records, so only its own resource can tell its rate.
+
+const (
+	titleUndeclared = "Topic has neither a rate nor a size limit"
+
+	strictQuota        = `enforcement = "strict"`
+	oneDayLocally      = "local_retention_ms = 86400000"
+	twoDaysLocally     = "local_retention_ms = 172800000"
+	asksForReference   = "topic = kafkastorage_topic.NAME.name"
+	asksForPlanMarkers = ".terraform directory"
+)
+
+func topicWithRate(rate string) string { return topic("t", 3, "throughput_bytes_per_second = "+rate) }
+
+// startWithoutRecords applies a configuration without checking it.
+func startWithoutRecords(t *testing.T, quota, configuration string) *tftest.Workspace {
+	t.Helper()
+	w := limitedWorkspace(t, pairCluster(t, 100, false), "kafka", quota)
+	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "off"
+	w.ApplyConfig(configuration)
+	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
+	return w
+}
+
+func TestTieredStorage_CountsWithTheRateOfAnUnchangedTopic(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	for name, test := range map[string]struct{ quota, before, after, title string }{
+		"longer local retention": {strictQuota, oneDayLocally, twoDaysLocally, titleUndeclared},
+		"no local size limit": {
+			"capacity_bytes = 3298534883328", oneDayLocally + "\nlocal_retention_bytes = 1073741824", oneDayLocally,
+			titleUnbounded,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := startWithoutRecords(t, test.quota, topicWithRate("1000")+tiered(reference, test.before))
+			edited := tiered(reference, test.after)
+
+			// A plan that was never applied lends its rate to no other.
+			w.ExpectPlan(topicWithRate("1000") + edited)
+			w.ExpectError(topicWithRate("null")+edited, test.title).Omits(t, asksForReference)
+
+			w.Write(topicWithRate("1000") + edited)
+			w.Plan(tftest.Changes, "-out=saved")
+			w.ExpectSavedPlanToApply().Omits(t, "Warning")
+		})
+	}
+}
+
+func TestTieredStorage_SaysWhyItDoesNotSeeTheRate(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	w := startWithoutRecords(t, strictQuota, topicWithRate("1000")+tiered(reference, oneDayLocally))
+
+	w.Write(topicWithRate("1000") + tiered(reference, twoDaysLocally))
+	w.Plan(tftest.Changes, "-out=saved")
+	if err := os.RemoveAll(filepath.Join(w.Dir, ".terraform")); err != nil {
+		t.Fatal(err)
+	}
+	w.Apply(tftest.Failure, "saved").Contains(t, "Error: "+titleUndeclared, asksForPlanMarkers)
+
+	// Without a reference, Terraform may plan the topic last.
+	w.Plan(tftest.Changes)
+	w.ExpectError(topicWithRate("1000\ndepends_on = ["+tieredT+"]")+tiered(`"t"`, twoDaysLocally),
+		titleUndeclared, asksForReference)
+}
+
+// The enforcement is unknown too, because a strict plan rejects unknown values.
+func TestTieredStorage_ApplyChecksUnknownValuesWithTheRate(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	unknown := unknownUntilApply("enforcement", `"strict"`) + unknownUntilApply("ms", "518400000") +
+		tiered(reference, "local_retention_ms = terraform_data.ms.output")
+
+	// 3 MB/s are 1.4 TiB in six days.
+	for rate, want := range map[string]string{
+		"null": "Error: " + titleUndeclared, "1000": "Apply complete", "3000000": "Error: " + titleLimit,
+	} {
+		t.Run(rate, func(t *testing.T) {
+			t.Parallel()
+			fake := pairCluster(t, 100, false)
+			w := limitedWorkspace(t, fake, "kafka", `enforcement = "off"`)
+			w.ApplyConfig(topicWithRate(rate) + tiered(reference, oneDayLocally))
+
+			w.Header = providerBlock(fake.Bootstrap(),
+				"storage_quota { enforcement = terraform_data.enforcement.output }")
+			w.Write(topicWithRate(rate) + unknown)
+			w.Plan(tftest.Changes, "-out=saved").Contains(t, "Warning: "+titleDeferred)
+
+			got := applySaved(w)
+			got.Contains(t, want)
+			if isChanged := fake.Overrides("t")[localKey] != "86400000"; isChanged != (got.Code == tftest.Success) {
+				t.Errorf("the topic has %v:\n%s", fake.Overrides("t"), got.Text)
+			}
+		})
+	}
+}
