@@ -180,7 +180,9 @@ func (l Loss) RejectUnplannedRemoval(e Evidence) []problem.Problem {
 	return []problem.Problem{notAllowed("", l.topic,
 		"Topic %q %s, and disabling tiered storage %s. The topic stays tiered, because the provider cannot confirm "+
 			"that the plan has shown this loss.\n"+
-			"If the resource is tainted, run terraform untaint ADDRESS. Then plan again, and review the warnings.",
+			"Either the resource is tainted, or it has create_before_destroy and this apply lacks the .terraform "+
+			"directory of its plan.\n"+
+			"If it is tainted, run terraform untaint ADDRESS. Then plan again, and review the warnings.",
 		l.topic, stored.describeStored(), lost.describeDeleted())}
 }
 
@@ -190,7 +192,9 @@ func RejectUncheckedRemoval(topic, unknown string) []problem.Problem {
 	return []problem.Problem{notAllowed("", topic,
 		"Terraform would destroy the tiered storage resource of topic %q, which deletes the remote data.\n"+
 			"%s is not known until apply, so data_loss_protection cannot check this change. First apply its "+
-			"dependencies with -target, and then plan again.", topic, unknown)}
+			"dependencies with -target, and then plan again.\n"+
+			"If it is unknown in every plan, first apply this resource with enabled = false, and then destroy it.",
+		topic, unknown)}
 }
 
 // describeLeaderless names the partitions that an unclean election truncates.
