@@ -229,8 +229,11 @@ func checkSavedPlan(t *testing.T, random *rand.Rand, seed uint64) {
 
 	got := applySaved(w)
 	got.Omits(t, "inconsistent", "bug in the provider", "Plugin did not respond")
-	if seed%5 == 4 && seed < 5 && got.Code != tftest.Success {
-		t.Errorf("nothing has changed, but the apply fails:\n%s", got.Text)
+	if used == 0 && !isForeign && !hasRecords && w.Env["KAFKASTORAGE_SASL_PASSWORD"] == password {
+		if got.Code != tftest.Success {
+			t.Fatalf("nothing has changed, but the apply fails:\n%s", got.Text)
+		}
+		w.Plan(tftest.NoChanges)
 	}
 
 	var state tftest.State

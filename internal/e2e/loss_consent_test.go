@@ -120,7 +120,9 @@ func TestDataLossProtection_ConsentCoversOneChange(t *testing.T) {
 			}
 		}
 
-		w.ApplyConfig(configuration())
+		w.Write(configuration())
+		w.MustRun(tftest.Success, "plan", "-no-color", "-out=saved")
+		w.ExpectSavedPlanToApply()
 		for _, h := range histories {
 			if h.applied(); live(h) != h.configured {
 				t.Fatalf("round %d: %+v has %d", round, h, live(h))

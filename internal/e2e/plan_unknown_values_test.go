@@ -116,13 +116,14 @@ func TestUnknownValues_ChangeNoAction(t *testing.T) {
 			key++
 		}
 		module := expandService(inputs, !isUnknown || random.IntN(3) > 0)
-		got := plannedActions(w.ApplyConfig(rotatingProvider(fake, key, "")+module, flags...))
+		w.Write(rotatingProvider(fake, key, "") + module)
+		got := plannedActions(w.MustRun(tftest.Success, append([]string{"plan", "-out=saved"}, flags...)...))
+		w.ExpectSavedPlanToApply()
 
 		if diff := cmp.Diff(want, got); diff != "" {
 			t.Errorf("edit %d with %v, unknown provider %t (-want +got):\n%s", edit, flags, isUnknown, diff)
 		}
 	}
-	w.Plan(tftest.NoChanges)
 }
 
 func TestUnknownValues_KeepTheReservationOfUnchangedSettings(t *testing.T) {

@@ -27,6 +27,9 @@ type refactoring struct {
 	protectsTopics bool
 	// passes is set if the apply must succeed. An import is excused while the provider configuration is unknown.
 	passes bool
+	// isUnforeseen is set if only the apply can fail, because a plan does not tell the provider what it would need:
+	// the protection in the state of a tainted topic, or that Terraform creates a topic before it deletes the old one.
+	isUnforeseen bool
 }
 
 const (
@@ -62,6 +65,18 @@ func tieredCluster(t *testing.T) *kafkatest.Fake {
 	return fake
 }
 
+// emptyTieredCluster has the same topics without records.
+func emptyTieredCluster(t *testing.T) *kafkatest.Fake {
+	t.Helper()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40})
+	for _, name := range []string{"t", "u"} {
+		fake.CreateTopic(t, name, 1,
+			map[string]string{"retention.ms": "604800000", enableKey: "true", localKey: "86400000"})
+	}
+	return fake
+}
+
 // refactoringsOf returns the ways to give a resource another address, or to make Terraform replace it.
 func refactoringsOf(kind string) map[string]refactoring {
 	argument, settings, isTiered := "name", tieringInConfig, kind == tieredKind
@@ -78,14 +93,15 @@ func refactoringsOf(kind string) map[string]refactoring {
 		return fmt.Sprintf("module %q {\n  source = \"./module\"\n  topic = %q\n}\n", label, topic)
 	}
 	moved := func(from, to string) string { return fmt.Sprintf("moved {\n  from = %s\n  to = %s\n}\n", from, to) }
-	triggered := func(version string) string {
-		return unknownUntilApply("trigger", version) +
-			block("a", `"t"`, "lifecycle { replace_triggered_by = [terraform_data.trigger] }")
+	triggered := func(version string, createsFirst bool) string {
+		return unknownUntilApply("trigger", version) + block("a", `"t"`, fmt.Sprintf(
+			"lifecycle {\nreplace_triggered_by = [terraform_data.trigger]\ncreate_before_destroy = %t\n}", createsFirst))
 	}
 
 	atA, atB := kind+".a", kind+".b"
 	a, b, early := block("a", `"t"`, ""), block("b", `"t"`, ""), block("a", `"t"`, createFirst)
 	module, unknown := "variable \"topic\" {}\n"+block("a", "var.topic", ""), lateName+block("a", unknownT, "")
+	inheriting := a + "resource \"terraform_data\" \"after\" {\n  input = " + atA + ".id" + createFirst + "\n}\n"
 
 	return map[string]refactoring{
 		"block renamed":              {before: a, after: b},
@@ -103,10 +119,10 @@ func refactoringsOf(kind string) map[string]refactoring {
 			before: call("one", "t") + call("two", "u"), after: call("one", "u") + call("two", "t"), module: module,
 		},
 
-		"taint":   {before: a, after: a, taint: atA, protectsTopics: true, passes: isTiered},
+		"taint":   {before: a, after: a, taint: atA, protectsTopics: true, passes: isTiered, isUnforeseen: true},
 		"replace": {before: a, after: a, replace: atA, protectsTopics: true, passes: isTiered},
 		"triggered": {
-			before: triggered("1"), after: triggered("2"), protectsTopics: true, passes: isTiered,
+			before: triggered("1", false), after: triggered("2", false), protectsTopics: true, passes: isTiered,
 		},
 		"unknown name":           {before: a, after: unknown, protectsTopics: true},
 		"taint and unknown name": {before: a, after: unknown, taint: atA, protectsTopics: true},
@@ -114,9 +130,16 @@ func refactoringsOf(kind string) map[string]refactoring {
 			before: a, after: lateName + block("b", unknownT, ""), protectsTopics: true,
 		},
 
-		"taint creating first":   {before: early, after: early, taint: atA, passes: isTiered},
-		"replace creating first": {before: early, after: early, replace: atA, passes: isTiered},
+		"taint creating first":   {before: early, after: early, taint: atA, passes: isTiered, isUnforeseen: true},
+		"replace creating first": {before: early, after: early, replace: atA, passes: isTiered, isUnforeseen: true},
 		"unknown creating first": {before: early, after: lateName + block("a", unknownT, createFirst)},
+
+		"triggered creating first": {
+			before: triggered("1", true), after: triggered("2", true), passes: isTiered, isUnforeseen: true,
+		},
+		"creating first inherited": {
+			before: inheriting, after: inheriting, replace: atA, passes: isTiered, isUnforeseen: true,
+		},
 	}
 }
 
@@ -155,16 +178,24 @@ func movesOfSettings() map[string]refactoring {
 	}
 }
 
+// circumstance is what a refactoring meets.
+type circumstance struct {
+	isUnknown, adopts bool
+	// isCautious stands for strict enforcement, topics without records, and no delete_remote_data_on_disable.
+	isCautious bool
+}
+
 // The cluster is the judge: whether the apply passes or fails, both topics keep their ID, and with it their records,
-// their remote tier and their settings.
+// their remote tier and their settings. A plan that passes also applies.
 func TestRefactoring_LosesNothing(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
-	circumstances := map[string]struct{ isUnknown, adopts bool }{
-		"known provider":            {false, false},
-		"known provider adopting":   {false, true},
-		"unknown provider":          {true, false},
-		"unknown provider adopting": {true, true},
+	circumstances := map[string]circumstance{
+		"known provider":            {},
+		"known provider adopting":   {adopts: true},
+		"known provider cautious":   {isCautious: true},
+		"unknown provider":          {isUnknown: true},
+		"unknown provider adopting": {isUnknown: true, adopts: true},
 	}
 
 	for group, refactorings := range map[string]map[string]refactoring{
@@ -174,15 +205,21 @@ func TestRefactoring_LosesNothing(t *testing.T) {
 			for circumstance, c := range circumstances {
 				t.Run(group+"/"+name+"/"+circumstance, func(t *testing.T) {
 					t.Parallel()
-					r.expectNoLoss(t, c.isUnknown, c.adopts)
+					r.expectNoLoss(t, c)
 				})
 			}
 		}
 	}
 }
 
-func (r refactoring) expectNoLoss(t *testing.T, isUnknown, adopts bool) {
-	fake := tieredCluster(t)
+func (r refactoring) expectNoLoss(t *testing.T, c circumstance) {
+	startCluster := tieredCluster
+	settings := fmt.Sprintf("data_loss_protection = true\n  deletion_protection = %t", r.protectsTopics)
+	if c.isCautious {
+		startCluster, settings, r = emptyTieredCluster, settings+"\n  storage_quota { "+strictQuota+" }", r.withoutFlag()
+	}
+
+	fake := startCluster(t)
 	isRemoteTierDeleted := fake.WatchRemoteTier()
 	describe := func(name string) string {
 		if !fake.Has(name) {
@@ -193,13 +230,15 @@ func (r refactoring) expectNoLoss(t *testing.T, isUnknown, adopts bool) {
 	}
 	before := map[string]string{"t": describe("t"), "u": describe("u")}
 
-	protections := fmt.Sprintf("data_loss_protection = true\n  deletion_protection = %t", r.protectsTopics)
-	w := r.start(t, rotatingProvider(fake, 0, protections))
-	w.Env["KAFKASTORAGE_ADOPT_EXISTING"] = strconv.FormatBool(adopts)
-	if isUnknown {
-		w.Header = rotatingProvider(fake, 1, protections)
+	w := r.start(t, rotatingProvider(fake, 0, settings))
+	w.Env["KAFKASTORAGE_ADOPT_EXISTING"] = strconv.FormatBool(c.adopts)
+	if c.isUnknown {
+		w.Header = rotatingProvider(fake, 1, settings)
 	}
-	got := r.apply(w)
+	got, isPlanned := r.plan(w)
+	if isPlanned {
+		got = applySaved(w)
+	}
 
 	for name, want := range before {
 		if now := describe(name); now != want {
@@ -208,12 +247,24 @@ func (r refactoring) expectNoLoss(t *testing.T, isUnknown, adopts bool) {
 	}
 	got.Omits(t, "bug in the provider", "Error: Invalid", "Error: Unsupported", "Error: Reference", "Error: Module")
 
-	isExcused := isUnknown && strings.Contains(r.after, "import {")
-	if got.Code == tftest.Success {
+	hasUnknownValues := c.isUnknown || strings.Contains(r.after, unknownT)
+	isExcused := c.isUnknown && strings.Contains(r.after, "import {")
+	switch {
+	case got.Code == tftest.Success:
+		got.Omits(t, titleDeletes)
 		w.Plan(tftest.NoChanges)
-	} else if r.passes && !isExcused {
-		t.Errorf("the apply has failed:\n%s", got.Text)
+	case r.passes && !isExcused:
+		t.Errorf("the refactoring has failed:\n%s", got.Text)
+	case isPlanned && !hasUnknownValues && !r.isUnforeseen:
+		t.Errorf("the plan has passed, but its apply has failed:\n%s", got.Text)
 	}
+}
+
+// withoutFlag omits delete_remote_data_on_disable everywhere.
+func (r refactoring) withoutFlag() refactoring {
+	remove := strings.NewReplacer(allowRemoteDeletion, "").Replace
+	r.before, r.after, r.module = remove(r.before), remove(r.after), remove(r.module)
+	return r
 }
 
 // start applies the configuration from before the edit to existing topics.
@@ -222,24 +273,24 @@ func (r refactoring) start(t *testing.T, provider string) *tftest.Workspace {
 	w := tftest.WithProvider(t, provider)
 	r.write(w, r.before)
 
-	w.Env["KAFKASTORAGE_ADOPT_EXISTING"] = "true"
+	w.Env["KAFKASTORAGE_ADOPT_EXISTING"], w.Env["KAFKASTORAGE_ENFORCEMENT"] = "true", "off"
 	w.Apply(tftest.Success)
 	delete(w.Env, "KAFKASTORAGE_ADOPT_EXISTING")
+	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
 	return w
 }
 
-// apply applies the edit, whatever the exit code.
-func (r refactoring) apply(w *tftest.Workspace) tftest.Result {
+// plan saves the plan of the edit, if it passes.
+func (r refactoring) plan(w *tftest.Workspace) (planned tftest.Result, passes bool) {
 	if r.taint != "" {
 		w.Taint(r.taint)
 	}
 	r.write(w, r.after)
 
-	arguments := []string{"apply", "-no-color", "-auto-approve"}
-	if r.replace != "" {
-		arguments = append(arguments, "-replace="+r.replace)
+	if r.replace == "" {
+		return w.SavePlan()
 	}
-	return w.Run(arguments...)
+	return w.SavePlan("-replace=" + r.replace)
 }
 
 func (r refactoring) write(w *tftest.Workspace, configuration string) {

@@ -172,20 +172,22 @@ func TestTieringModules_SettleInOneApply(t *testing.T) {
 	}
 }
 
-// expectOneApply asserts that a module is either rejected before anything changes, or applied completely.
+// expectOneApply asserts that a module is either rejected by its plan, or applied completely.
 func expectOneApply(w *tftest.Workspace, fake *kafkatest.Fake, module tieringModule) {
 	t, before := w.T, fake.Overrides("t")
 	t.Logf("the topic has %v, and the module is:\n%s", before, module)
 	w.Write(module.String())
-	result := w.Run("apply", "-no-color", "-auto-approve")
+	result, passes := w.SavePlan()
 
-	if result.Code != tftest.Success {
-		if result.Count("Modifying...") > 0 || result.Count(titleTwoOwners)+result.Count(titleConsent) == 0 {
+	if !passes {
+		if result.Count(titleTwoOwners)+result.Count(titleConsent) == 0 {
 			t.Errorf("the module failed:\n%s", result.Text)
 		}
 		expectOverrides(t, fake, "t", before)
 		return
 	}
+
+	w.Apply(tftest.Success, "saved")
 
 	// A resource that enables tiering again takes the flag for a leftover, so the topic has to set it once more.
 	isEnabledAgain := before[enableKey] == "false" && module.resource[enableKey] == "true"

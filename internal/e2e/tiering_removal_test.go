@@ -5,6 +5,8 @@ package e2e_test
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
@@ -59,9 +61,13 @@ func TestTieringRemoval_WorksWhenItIsAskedFor(t *testing.T) {
 				w.Header = rotatingProvider(fake, 1, protection)
 			}
 
-			test.edit.apply(w).Contains(t, "Apply complete", `Topic "t" stores 7.0 GiB`)
+			shown, passes := test.edit.plan(w)
+			if !passes {
+				t.Fatal(shown.Text)
+			}
+			shown.Text += w.ExpectSavedPlanToApply().Text
 
-			w.Plan(tftest.NoChanges)
+			shown.Contains(t, `Topic "t" stores 7.0 GiB`)
 			if !isDeleted("t") && fake.Requests()["DeleteTopics"] == 0 {
 				t.Error("the remote tier is still there")
 			}
@@ -113,4 +119,44 @@ func TestTieringRemoval_ReliesOnNoEarlierPlan(t *testing.T) {
 
 	w.Header = rotatingProvider(fake, 1, "")
 	w.ApplyConfig("").Contains(t, "Warning: "+titleDeletes, "deletes up to 6.0 GiB")
+}
+
+// No -target makes such a provider configuration known.
+func TestTieringRemoval_WorksWithAProviderThatIsAlwaysUnknown(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	fake := tieredCluster(t)
+	isDeleted := fake.WatchRemoteTier()
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), protectsData+"\nclient_id = \"ci-${timestamp()}\""))
+	w.ApplyConfig(tiered(`"t"`, tieringInResource))
+
+	w.Destroy(tftest.Failure).Contains(t, "Error: "+titleNotAllowed, "enabled = false")
+
+	w.ApplyConfig(tiered(`"t"`, "enabled = false\n"+tieringInResource)).Contains(t, "Warning: "+titleDeletes)
+	w.Destroy(tftest.Success)
+	if !isDeleted("t") {
+		t.Error("the remote tier is still there")
+	}
+}
+
+func TestTieringRemoval_NamesTheMissingDirectory(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	fake, referring := tieredCluster(t), tiered(reference, tieringInResource+createFirst)
+	isDeleted := fake.WatchRemoteTier()
+	w := refactoring{before: configured(weekInConfig) + referring}.start(t, protected(fake))
+
+	w.Write(topicAt("t", "new", 1, "") + referring)
+	w.Plan(tftest.Changes, "-out=saved")
+	if err := os.RemoveAll(filepath.Join(w.Dir, ".terraform")); err != nil {
+		t.Fatal(err)
+	}
+
+	w.Apply(tftest.Failure, "saved").Contains(t, "Error: "+titleNotAllowed, asksForPlanMarkers, "plan again")
+	if isDeleted("t") || !fake.Has("t") {
+		t.Fatal("the records were deleted")
+	}
+
+	w.Plan(tftest.Changes, "-out=saved").Contains(t, "Warning: "+titleDeletes)
+	w.ExpectSavedPlanToApply()
 }
