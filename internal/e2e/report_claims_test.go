@@ -194,11 +194,11 @@ func TestReport_KnowsDeletionProtection(t *testing.T) {
 			name: "left to the provider", provider: "deletion_protection = true", planned: keptFor("logs", 7, "", ""),
 			want: []string{"only in Terraform's state"}, omits: []string{"protection"},
 		},
-		{
-			name: "replaced", planned: protected, flag: "-replace=kafkastorage_topic.logs",
-			want: []string{"The apply refuses"}, omits: []string{"set deletion_protection"},
-		},
 	})
+	expectReports(t, protected, "kafkastorage_topic.logs", []reportCase{{
+		name: "tainted", planned: protected,
+		want: []string{"The apply refuses"}, omits: []string{"set deletion_protection"},
+	}})
 }
 
 func TestReport_CoversAccounts(t *testing.T) {
