@@ -107,7 +107,8 @@ func (p bulkPlan) edit(valuesOf func(bulkTopic) topicValues) (edited bulkPlan, t
 var (
 	writtenSetting = regexp.MustCompile(`([a-z._]+)"? = "?(\d+)`)
 	subjectTopic   = regexp.MustCompile(`(?s).*[Tt]opic "(\w+)".*(?:To fit, set|Undo that)`)
-	valueSentence  = regexp.MustCompile(`(?m)To fit, set (.*?)\.(?: Keep today's higher value on (.*?)\.)?(?: Leave|$)`)
+	valueSentence  = regexp.MustCompile(`(?m)To fit, set (.*?)\.(?: Keep| Leave|$)`)
+	keepSentence   = regexp.MustCompile(`Keep today's higher "?([a-z._]+)"? on (.*?)\.`)
 	countedClause  = regexp.MustCompile(`^the (\d+) (new|growing) (\w+)`)
 	undoSentence   = regexp.MustCompile(`(?:The plan (sets|grows) .*?(\d+) (?:existing )?topics: (.*)\. )?Undo that`)
 )
@@ -138,7 +139,7 @@ func (p bulkPlan) follow(t *testing.T, message string) (edits []bulkPlan) {
 		return nil
 	}
 	if strings.Contains(sentence[1], " on ") {
-		return []bulkPlan{p.cap(t, sentence[1], sentence[2])}
+		return []bulkPlan{p.cap(t, sentence[1]).keep(message)}
 	}
 
 	for option := range strings.SplitSeq(sentence[1], ", or ") {
@@ -180,8 +181,8 @@ func (p bulkPlan) undo(t *testing.T, isAll bool, count, list string) bulkPlan {
 	return edited
 }
 
-// cap applies each clause to the topics that it lists or describes, and restores those that keep today's value.
-func (p bulkPlan) cap(t *testing.T, clauses, keeping string) bulkPlan {
+// cap applies each clause to the topics that it lists or describes.
+func (p bulkPlan) cap(t *testing.T, clauses string) bulkPlan {
 	t.Helper()
 	for clause := range strings.SplitSeq(clauses, ", and ") {
 		setting, list, _ := strings.Cut(clause, " on ")
@@ -198,14 +199,23 @@ func (p bulkPlan) cap(t *testing.T, clauses, keeping string) bulkPlan {
 			if counted != nil && capped != number(counted[1]) {
 				t.Errorf("%d topics match: %s", capped, clause)
 			}
-
-			p, _ = p.edit(func(b bulkTopic) topicValues {
-				if b.today[key] > value && (isNamed(keeping, b) || strings.HasSuffix(keeping, " more")) {
-					return topicValues{key: b.today[key]}
-				}
-				return nil
-			})
 		}
+	}
+	return p
+}
+
+// keep restores today's value of the listed topics. A list that is cut off continues with all that are above the cap.
+func (p bulkPlan) keep(message string) bulkPlan {
+	capped := number(writtenSetting.FindStringSubmatch(valueSentence.FindString(message))[2])
+	for _, sentence := range keepSentence.FindAllStringSubmatch(message, -1) {
+		key, list := sentence[1], sentence[2]
+		p, _ = p.edit(func(b bulkTopic) topicValues {
+			isMeant := isNamed(list, b) || strings.HasSuffix(list, " more") && b.today[key] > capped
+			if !isMeant {
+				return nil
+			}
+			return topicValues{key: b.today[key]}
+		})
 	}
 	return p
 }

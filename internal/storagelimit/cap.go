@@ -72,15 +72,15 @@ func (e excess) capOn(s search, topics []*booking, areAll bool) *remedy {
 // describeCap has one clause for each way to write the setting. It also names the topics that must not get the value,
 // because they would lose records.
 func describeCap(positions []position, value int64, areAll bool) string {
-	var capped []position
-	var reverted, spared []*booking
+	var capped, reverted []position
+	var spared []*booking
 	for _, p := range positions {
 		switch {
 		case p.takes(value):
 			capped = append(capped, p)
 		case p.planned <= value:
 		case p.planned > p.today:
-			reverted = append(reverted, p.booking)
+			reverted = append(reverted, p)
 		default:
 			spared = append(spared, p.booking)
 		}
@@ -93,8 +93,8 @@ func describeCap(positions []position, value int64, areAll bool) string {
 	}
 
 	text := "To fit, set " + strings.Join(clauses, ", and ") + "."
-	if len(reverted) > 0 {
-		text += " Keep today's higher value on " + nameTopics(reverted) + "."
+	for _, group := range groupBy(reverted, position.name) {
+		text += fmt.Sprintf(" Keep today's higher %s on %s.", group[0].name(), nameTopics(bookingsOf(group)))
 	}
 	if len(spared) > 0 {
 		text += " Leave " + nameTopics(spared) + " as planned."
@@ -104,13 +104,9 @@ func describeCap(positions []position, value int64, areAll bool) string {
 
 // describeCapped names the topics that take a cap, so that a reader can also find those that the list omits.
 func describeCapped(group []position, areAll, hasTiered bool) string {
-	var topics []*booking
-	which := "new"
-	for _, p := range group {
-		topics = append(topics, p.booking)
-		if p.booking.topic.exists {
-			which = "growing"
-		}
+	topics, which := bookingsOf(group), "new"
+	if slices.ContainsFunc(topics, func(b *booking) bool { return b.topic.exists }) {
+		which = "growing"
 	}
 
 	switch {
@@ -122,4 +118,11 @@ func describeCapped(group []position, areAll, hasTiered bool) string {
 		which += " untiered"
 	}
 	return fmt.Sprintf("the %d %s topics that exceed it: %s", len(topics), which, listTopics(topics))
+}
+
+func bookingsOf(positions []position) (bookings []*booking) {
+	for _, p := range positions {
+		bookings = append(bookings, p.booking)
+	}
+	return bookings
 }

@@ -156,13 +156,14 @@ func describeGrowth(topics []*booking) string {
 	return fmt.Sprintf("The plan grows %d existing topics: %s.", len(topics), listTopics(topics))
 }
 
-// describeChanges lists what both resources of an existing topic change about its size.
-func describeChanges(b *booking) string {
+func describeChanges(b *booking) string { return strings.Join(changesOf(b), " and ") }
+
+// changesOf lists what both resources of an existing topic change about its size.
+func changesOf(b *booking) (changes []string) {
 	if !b.topic.exists {
-		return ""
+		return nil
 	}
 
-	var changes []string
 	add := func(change string) {
 		if !slices.Contains(changes, change) {
 			changes = append(changes, change)
@@ -188,7 +189,7 @@ func describeChanges(b *booking) string {
 	if b.change.RaisesRate {
 		add(fmt.Sprintf("%s = %d", topicconfig.Throughput, b.change.DeclaredRate))
 	}
-	return strings.Join(changes, " and ")
+	return changes
 }
 
 // nameTopics returns `topic "a"` or `topics "a" and "b"`.

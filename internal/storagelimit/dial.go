@@ -4,6 +4,7 @@
 package storagelimit
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"math/bits"
@@ -128,6 +129,15 @@ func (l *Ledger) positionOn(d dial, b *booking) (position, bool) {
 	return p, ok
 }
 
+// least is the lowest value worth naming. Today's value only is if the plan changes something else too, because it
+// would otherwise disguise an undo.
+func (p position) least() int64 {
+	if p.today > 0 && len(changesOf(p.booking)) > 1 {
+		return p.today
+	}
+	return p.today + 1
+}
+
 func timeKeyOf(b plan.Bounds) string {
 	switch {
 	case b.CompactsOnly:
@@ -209,6 +219,14 @@ func (b *booking) argumentFor(key string) string {
 	return strings.ReplaceAll(key, ".", "_")
 }
 
+// name returns the setting as it is written in the configuration.
+func (p position) name() string {
+	if p.dial == partitionDial {
+		return partitionsKey
+	}
+	return cmp.Or(p.booking.argumentFor(p.key), strconv.Quote(p.key))
+}
+
 // write formats a value as it is written in the configuration. The remark follows its readable form.
 func (p position) write(value int64, remark string) string {
 	text := readable(value)
@@ -216,11 +234,11 @@ func (p position) write(value int64, remark string) string {
 		text = units.FormatDuration(value)
 	}
 
-	switch argument := p.booking.argumentFor(p.key); {
+	switch {
 	case p.dial == partitionDial:
-		return fmt.Sprintf("partitions = %d", value)
-	case argument != "":
-		return fmt.Sprintf("%s = %d (%s%s)", argument, value, text, remark)
+		return fmt.Sprintf("%s = %d", p.name(), value)
+	case p.booking.argumentFor(p.key) != "":
+		return fmt.Sprintf("%s = %d (%s%s)", p.name(), value, text, remark)
 	}
-	return fmt.Sprintf(`%q = "%d" (%s%s)`, p.key, value, text, remark)
+	return fmt.Sprintf(`%s = "%d" (%s%s)`, p.name(), value, text, remark)
 }

@@ -34,8 +34,8 @@ func isExceeded(limits []*constraint) bool {
 // remedyFor returns the fix for one exceeded constraint, or nil.
 //
 // A plan can have an error for each group of limits. Their fixes must pass together, and never name two values for one
-// setting. Each is therefore searched with the earlier ones booked, and only the first may change partitions. If that
-// leaves an error without a fix, all of them get one number of partitions.
+// setting. Each is therefore searched with the earlier ones booked, and only the first may change partitions or
+// undo changes. If that leaves an error without a fix, all of them get one that does either.
 func (l *Ledger) remedyFor(on *constraint) *remedy {
 	groups := slices.DeleteFunc(l.limitGroups(), func(limits []*constraint) bool { return !isExceeded(limits) })
 	own := slices.IndexFunc(groups, func(limits []*constraint) bool { return slices.Contains(limits, on) })
@@ -60,14 +60,14 @@ func (l *Ledger) remediesInTurn(groups [][]*constraint) []*remedy {
 			continue
 		}
 
-		s := search{ledger: l, limits: limits, dials: []dial{timeDial, sizeDial}}
+		s := search{ledger: l, limits: limits, dials: allDials}
+		if last != nil {
+			s.dials, s.followsRemedy = []dial{timeDial, sizeDial}, true
+		}
 		for j, others := range groups {
 			if j != i && isExceeded(others) {
 				s.ignored = append(s.ignored, others...)
 			}
-		}
-		if last == nil {
-			s.dials = allDials
 		}
 
 		if remedies[i] = l.excessOf(limits).gentlestRemedy(s); remedies[i] != nil {
@@ -202,8 +202,8 @@ func (e excess) shrinkSegments(s search, b *booking) *remedy {
 // that only raises declared rates describes traffic that exists anyway, so undoing it would free nothing.
 func (e excess) undo(s search) *remedy {
 	l := e.ledger
-	changed := slices.DeleteFunc(l.growersOn(s.limits), func(b *booking) bool { return describeChanges(b) == "" })
-	if len(changed) == 0 || e.on.judge() != exceeded {
+	changed := slices.DeleteFunc(l.growersOn(s.limits), func(b *booking) bool { return changesOf(b) == nil })
+	if len(changed) == 0 || e.on.judge() != exceeded || s.followsRemedy {
 		return nil
 	}
 

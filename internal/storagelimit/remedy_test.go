@@ -52,9 +52,13 @@ func remedyScenarios() (all []scenario) {
 	// Each existing topic is written at 30 MiB a day.
 	existing := disks().with("longer", timed(5), 30*mib, 3*day).with("shorter", timed(9), 30*mib, 3*day)
 	add("a cap takes nothing that a topic has", existing, measured,
-		`(2 days) on the 4 new topics that exceed it: "t0", "t1", "t2" and "t3". Keep today's higher value on `+
-			`topic "longer". Leave topic "shorter" as planned.`,
+		`(2 days) on the 4 new topics that exceed it: "t0", "t1", "t2" and "t3". Keep today's higher `+
+			`"retention.ms" on topic "longer". Leave topic "shorter" as planned.`,
 		several("t", 4, timed(7), rate), one("longer", timed(7), 0), one("shorter", topic(3, 2, 8*day, unlimited), 0))
+
+	wider := disks().with("t", timed(7), 8000*mib, 7*day)
+	add("one of two changes is taken back", wider, measured, `To fit, set "retention.ms" = "604800000" (7 days).`,
+		one("t", topic(6, 1, 30*day, unlimited), 0))
 
 	tiered := topic(3, 1, 90*day, unlimited, "remote.storage.enable=true", fmt.Sprint("local.retention.ms=", 7*day))
 	add("a cap spares the remote tier", disks(), measured,

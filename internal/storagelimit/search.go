@@ -20,6 +20,8 @@ type search struct {
 	ignored []*constraint
 	// dials may be turned.
 	dials []dial
+	// followsRemedy is set if the fix of another error is booked, which an undo would contradict.
+	followsRemedy bool
 	// acceptsWarning also allows settings whose worst case fills a disk, unless strict enforcement rejects them.
 	acceptsWarning bool
 	// hasNoMargin also allows settings that leave less than [marginPercent] free.
@@ -79,14 +81,14 @@ type upperBound struct {
 // highestBound returns the highest round value, from least on, with which some topics fit and leave the margin. Where
 // little room is left, the margin takes at most a quarter of the value. No topic gets less than it has today.
 func (s search) highestBound(positions []position, least int64) (upperBound, bool) {
-	d, lowestToday, most := positions[0].dial, int64(noLimit-1), int64(0)
+	d, lowest, most := positions[0].dial, int64(noLimit), int64(0)
 	for _, p := range positions {
 		if p.planned > p.today {
-			lowestToday, most = min(lowestToday, p.today), max(most, p.most)
+			lowest, most = min(lowest, p.least()), max(most, p.most)
 		}
 	}
 
-	values := d.roundValues(max(least, lowestToday+1), most)
+	values := d.roundValues(max(least, lowest), most)
 	highestIndex := func(s search, low, high int64) (int64, bool) {
 		return reservation.Largest(low, high, func(i int64) bool {
 			return s.passes(s.ledger.bounded(positions, withRoomForOthers(positions, values[i]))...)
