@@ -34,7 +34,6 @@ func orNull(number int64) string {
 }
 
 func (p resourcePair) String() string {
-	const dayMs = 86_400_000
 	text := topic("t", int(p.partitions), fmt.Sprintf(`throughput_bytes_per_second = %s
   config = { "retention.ms" = %d, "retention.bytes" = %s }`,
 		orNull(p.bytesPerSecond), p.days*dayMs, orNull(p.limitGiB<<30)))

@@ -226,11 +226,11 @@ type diagnostic struct {
 	Snippet                   struct{ Code string }
 }
 
-// planInFull plans a configuration, and returns the exit code and the messages that are not repetitions.
+// planInFull saves the plan of a configuration, and returns the exit code and the messages that are not repetitions.
 func planInFull(w *tftest.Workspace, configuration string) (code int, full []diagnostic) {
 	w.T.Helper()
 	w.Write(configuration)
-	got := w.Run("plan", "-json", "-input=false")
+	got := w.Run("plan", "-json", "-input=false", "-out=saved")
 
 	for line := range strings.Lines(got.Text) {
 		var event struct{ Diagnostic diagnostic }

@@ -123,6 +123,7 @@ func TestSuggestions_BulkChangesGetAFairEditThatPasses(t *testing.T) {
 
 			errors := rejections(w, planned.String(), len(planned))
 			if len(errors) == 0 {
+				w.ExpectSavedPlanToApply()
 				return
 			}
 			t.Logf("%+v", errors)
@@ -133,6 +134,9 @@ func TestSuggestions_BulkChangesGetAFairEditThatPasses(t *testing.T) {
 				expectHarmlessPass(w, edited, errors)
 			}
 			rejected, followed = rejected+1, followed+min(len(edits), 1)
+			if len(edits) > 0 && !t.Failed() {
+				w.ExpectSavedPlanToApply()
+			}
 		})
 	}
 

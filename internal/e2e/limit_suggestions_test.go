@@ -77,9 +77,9 @@ var (
 	suggestedSetting   = regexp.MustCompile(`([a-z.]+)"? = "?(\d+)`)
 )
 
-// followSuggestions plans each suggestion for a topic, and returns how many there were. Each must pass, and more than
+// followSuggestions plans each suggestion for a topic, and returns the edited topics. Each must pass, and more than
 // twice its value must not pass without a warning.
-func followSuggestions(w *tftest.Workspace, wanted sizedTopic) int {
+func followSuggestions(w *tftest.Workspace, wanted sizedTopic) (edits []sizedTopic) {
 	t := w.T
 	plan := func(planned sizedTopic) tftest.Result {
 		w.Write(planned.String())
@@ -94,18 +94,18 @@ func followSuggestions(w *tftest.Workspace, wanted sizedTopic) int {
 	}
 	sentence := suggestionSentence.FindStringSubmatch(got.Flat())
 	if sentence == nil {
-		return 0
+		return nil
 	}
 	t.Logf("%s%s%s", w.Header, wanted, sentence[0])
 
-	options := strings.Split(sentence[1], ", or ")
-	for _, option := range options {
+	for option := range strings.SplitSeq(sentence[1], ", or ") {
 		followed, doubled := wanted, wanted
 		for _, setting := range suggestedSetting.FindAllStringSubmatch(option, -1) {
 			key, value := setting[1], must(strconv.ParseInt(setting[2], 10, 64))
 			followed, doubled = followed.with(key, value), doubled.with(key, 2*value+1)
 		}
 
+		edits = append(edits, followed)
 		result := plan(followed)
 		if result.Code != tftest.Success {
 			t.Errorf("%s fails:\n%s", option, result.Text)
@@ -119,7 +119,7 @@ func followSuggestions(w *tftest.Workspace, wanted sizedTopic) int {
 			t.Errorf("%s is less than half of what passes", option)
 		}
 	}
-	return len(options)
+	return edits
 }
 
 func TestSuggestions_PassUnderStrictEnforcement(t *testing.T) {
@@ -137,7 +137,7 @@ func TestSuggestions_UseMostOfALittleRoom(t *testing.T) {
 	w := limitedWorkspace(t, busyCluster(t, 555), "kafka")
 
 	wanted := sizedTopic{name: "new", partitions: 6, rate: "100000", config: map[string]string{}}
-	if followSuggestions(w, wanted.with("retention.ms", 604800000)) == 0 {
+	if followSuggestions(w, wanted.with("retention.ms", 604800000)) == nil {
 		t.Error("nothing was suggested")
 	}
 }
@@ -156,8 +156,15 @@ func TestSuggestions_WorkWhenFollowed(t *testing.T) {
 				fmt.Sprintf("enforcement = %q", enforcements[seed%len(enforcements)]), randomLimit(random, platform))
 
 			wanted := randomLargeTopic(random, platform)
-			followed += followSuggestions(w, wanted)
-			followed += followSuggestions(w, addNeighbors(w, random, platform, wanted))
+			followed += len(followSuggestions(w, wanted))
+			edits := followSuggestions(w, addNeighbors(w, random, platform, wanted))
+			followed += len(edits)
+
+			if len(edits) > 0 { // an apply changes the cluster, so only the last plan gets one
+				w.Write(edits[0].String())
+				w.Plan(tftest.Changes, "-out=saved")
+				w.ExpectSavedPlanToApply()
+			}
 		})
 	}
 

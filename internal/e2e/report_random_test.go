@@ -125,7 +125,7 @@ func (c *reportedCluster) write(m reportModel, step int, provider string) {
 	c.Write(m.configuration(step))
 }
 
-// play plans one edit. A pipeline's plan may have fewer permissions than its apply, which no limit stops here.
+// play plans one edit. A pipeline's plan may have fewer permissions than its apply.
 func (c *reportedCluster) play(step int) {
 	next, restore := c.applied.edited(c.random, c.platform), func() int { return 0 }
 	isLimited := c.random.IntN(6) == 0
@@ -160,7 +160,7 @@ func (c *reportedCluster) play(step int) {
 
 	var saved savedPlan
 	c.Show(&saved, "saved")
-	facts := c.apply(next, saved)
+	facts := c.apply(next, saved, !isLimited && next.unknown == "")
 	facts.judge(c.T, line)
 	if output := saved.Outputs["report"].After; output != "" {
 		facts.judgeDataSource(c.T, firstLineOf(output))
@@ -171,16 +171,24 @@ func (c *reportedCluster) play(step int) {
 	}
 }
 
-func (c *reportedCluster) apply(next reportModel, saved savedPlan) appliedFacts {
+// apply expects a saved plan to apply. The limit may only stop that if the plan could not check everything.
+func (c *reportedCluster) apply(next reportModel, saved savedPlan, isChecked bool) appliedFacts {
 	facts := appliedFacts{plan: saved, hasLimit: c.quota != "", before: c.needs(), revoked: map[string]bool{}}
 	acls, users := c.auditor.ACLs(), c.auditor.Credentials()
 
-	c.Env["KAFKASTORAGE_ENFORCEMENT"] = "off"
+	if !isChecked {
+		c.Env["KAFKASTORAGE_ENFORCEMENT"] = "off"
+	}
 	c.MustRun(tftest.Success, "apply", "-no-color", "saved")
 	delete(c.Env, "KAFKASTORAGE_ENFORCEMENT")
 	c.applied, c.applied.unknown = next, ""
 
 	c.replicas.ElectLeaders(c.T)
+	if actions := plannedActions(c.MustRun(tftest.Success, "plan", "-json")); len(actions) > 0 {
+		c.T.Errorf("the next plan has %v", actions)
+	}
+	c.file.take()
+
 	facts.lost, facts.after = c.fake.ApplyRetention(), c.needs()
 	note := func(these, without []string, word string) {
 		for _, object := range these {
