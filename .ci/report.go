@@ -18,7 +18,7 @@ import (
 const (
 	// versionSkip is part of the reason given by tfversion.SkipBelow and tftest.SkipBelow.
 	versionSkip = "is below minimum version"
-	// pauseSkip is part of the reason given by skipIfIncomplete in internal/e2e.
+	// pauseSkip is part of the reason given by skipIfIncomplete in internal/e2e, which needs evidence of the pause.
 	pauseSkip = "ended the provider's wait"
 	// shortSkip is part of the reason given by testenv.SkipShort.
 	shortSkip = "too slow for -short"

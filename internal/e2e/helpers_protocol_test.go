@@ -125,11 +125,26 @@ func connected(t *testing.T, fake *kafkatest.Fake) (tfprotov6.ProviderServer, *t
 	t.Setenv("KAFKASTORAGE_BOOTSTRAP_SERVERS", fake.Bootstrap())
 	t.Setenv("KAFKASTORAGE_TLS_ENABLED", "false")
 	server, schema := schemas(t)
-	configured, err := server.ConfigureProvider(t.Context(),
-		&tfprotov6.ConfigureProviderRequest{Config: encoded(t, schema.Provider, nil)})
+	configure(t, server, schema)
+	return server, schema
+}
+
+// configure makes the calls with which terraform plan starts a provider whose block is empty.
+func configure(t *testing.T, server tfprotov6.ProviderServer, schema *tfprotov6.GetProviderSchemaResponse) {
+	t.Helper()
+	config := encoded(t, schema.Provider, nil)
+
+	validated, err := server.ValidateProviderConfig(t.Context(),
+		&tfprotov6.ValidateProviderConfigRequest{Config: config})
+	if err != nil || len(validated.Diagnostics) > 0 {
+		t.Fatal(err, validated)
+	}
+
+	configured, err := server.ConfigureProvider(t.Context(), &tfprotov6.ConfigureProviderRequest{
+		TerraformVersion: "1.15.5", Config: config,
+		ClientCapabilities: &tfprotov6.ConfigureProviderClientCapabilities{},
+	})
 	if err != nil || len(configured.Diagnostics) > 0 {
 		t.Fatal(err, configured)
 	}
-
-	return server, schema
 }

@@ -5,7 +5,10 @@ package e2e_test
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
@@ -27,13 +30,29 @@ func keepsBytes(bytes int64) string { return fmt.Sprintf(`config = { "retention.
 
 var countedTopics = regexp.MustCompile(`Storage limit exceeded.*?\((\d+) changed topics? counted\)`)
 
-// skipIfIncomplete ends a test if the message admits that it lacks topics, as it may on an overloaded machine.
-// TestWholePlan_WaitsForOtherCalls and the tests of storagelimit and server do not depend on time.
+func waitLog(t *testing.T) string { return filepath.Join(t.ArtifactDir(), "provider.log") }
+
+// logWait starts an empty log of the provider, for the next plan that [skipIfIncomplete] judges.
+func logWait(w *tftest.Workspace) {
+	w.T.Helper()
+	writeText(w.T, waitLog(w.T), "")
+	w.Env["TF_LOG_PROVIDER"], w.Env["TF_LOG_PATH"] = "DEBUG", waitLog(w.T)
+}
+
+// skipIfIncomplete ends a test if the message lacks topics. On an overloaded machine, Terraform can pause long enough
+// to end the wait. A broken wait has the same symptom, so the test fails unless the log shows that pause.
 func skipIfIncomplete(t *testing.T, got tftest.Result, changed int) {
 	t.Helper()
-	if counted := countedTopics.FindStringSubmatch(got.Flat()); counted != nil && number(counted[1]) < int64(changed) {
-		t.Skipf("Terraform paused after %s of %d topics, which ended the provider's wait", counted[1], changed)
+	counted := countedTopics.FindStringSubmatch(got.Flat())
+	if counted == nil || number(counted[1]) >= int64(changed) {
+		return
 	}
+
+	log, err := os.ReadFile(waitLog(t))
+	if !strings.Contains(string(log), server.LullMessage) {
+		t.Fatalf("the error counts %s of %d topics, and the log shows no wait (read error: %v)", counted[1], changed, err)
+	}
+	t.Skipf("Terraform paused after %s of %d topics, which ended the provider's wait", counted[1], changed)
 }
 
 // With segments of 512 MiB that have 20 MiB of indexes each, a retention of 1 GiB reserves 3 × 532 MiB = 1.56 GiB, and
@@ -42,9 +61,13 @@ func expectLargestTopicNamed(t *testing.T, c cluster) {
 	t.Helper()
 	w := tftest.WithProvider(t, eventStreams(c, 100<<30, ""))
 	small := manyTopics("small", 30, keepsBytes(1<<30))
+	tooLarge := small + topic("large", 1, keepsBytes(60<<30))
 
-	got := w.ExpectError(small+topic("large", 1, keepsBytes(60<<30)), titleLimit)
+	w.Write(tooLarge)
 	w.Plan(tftest.Failure, "-parallelism=1").Contains(t, "Error: "+titleLimit)
+
+	logWait(w)
+	got := w.ExpectError(tooLarge, titleLimit)
 
 	skipIfIncomplete(t, got, 31)
 	got.Contains(t, "the topics need 109.6 GiB, which is 19.6 GiB above the limit",
@@ -69,6 +92,7 @@ func TestWholePlan_CapsAllTopicsIfNoneIsTheCause(t *testing.T) {
 
 	for enforcement, code := range map[string]int{"error": tftest.Failure, "warn": tftest.Changes} {
 		w.Env["KAFKASTORAGE_ENFORCEMENT"] = enforcement
+		logWait(w)
 		got := w.Plan(code)
 
 		skipIfIncomplete(t, got, 100)
@@ -90,6 +114,7 @@ func TestWholePlan_CountsTieredStorageResources(t *testing.T) {
 	}
 	w := tftest.WithProvider(t, withQuota(fake, "kafka", 400<<30, ""))
 
+	logWait(w)
 	got := w.ExpectError(withLargest(70<<30), titleLimit)
 
 	skipIfIncomplete(t, got, 20)
@@ -112,8 +137,7 @@ func TestWholePlan_WaitsForOtherCalls(t *testing.T) {
 	p := provider.New("test")()
 	served := server.New(p)
 	schema := must(served.GetProviderSchema(t.Context(), &tfprotov6.GetProviderSchemaRequest{}))
-	configuration := &tfprotov6.ConfigureProviderRequest{Config: encoded(t, schema.Provider, nil)}
-	must(served.ConfigureProvider(t.Context(), configuration))
+	configure(t, served, schema)
 	endCall := p.Activity().Begin()
 	defer endCall()
 

@@ -7,6 +7,8 @@ import (
 	"context"
 	"sync"
 	"time"
+
+	"github.com/hashicorp/terraform-plugin-log/tflog"
 )
 
 const (
@@ -16,6 +18,9 @@ const (
 	// longestWait is for a plan whose calls do not end.
 	longestWait = time.Minute
 )
+
+// LullMessage is logged when a lull ends a wait. It explains why an error can omit changes that were planned later.
+const LullMessage = "Terraform has paused or finished planning"
 
 // Activity watches the calls of a server, because nothing tells a provider that Terraform has planned every resource.
 // It is safe for concurrent use.
@@ -61,6 +66,7 @@ func (a *Activity) AwaitLull(ctx context.Context) {
 			return
 		}
 	}
+	tflog.Debug(ctx, LullMessage)
 }
 
 // IsStopped reports whether Terraform has been interrupted or has begun to apply, so that no wait sees a whole plan.
