@@ -150,7 +150,7 @@ func TestOf_LocalRetentionNeverReservesMore(t *testing.T) {
 		rule := rapid.SampledFrom(rules).Draw(t, "rule")
 		untiered, err := rule.Of(in)
 		if err != nil || untiered.Unbounded {
-			t.Skip("too large")
+			t.Fatalf("%+v, %v", untiered, err)
 		}
 
 		same, err := rule.Of(tier(in, "-2"))
