@@ -20,7 +20,6 @@ jobs:
         include:
           - { package: e2e, cases: 100 }
           - { package: accounts, cases: 126 }
-          # Known failures: in sequences 2221 and 4649, damaged evidence hides an overfill outside the blind spots.
           - { package: storagelimit, cases: 5000 }
     env:
       KAFKASTORAGE_CASES: ${{ matrix.cases }}
@@ -32,5 +31,4 @@ jobs:
         with:
           go-version: 1.26.x
           check-latest: true
-      # The bounds of TestSimulation_HoursLeftMatchWhatHappens only hold for its default sample.
-      - run: .ci/terraform any .ci/test -timeout 3h -skip 'TestDocs|TestSimulation_HoursLeft' ./internal/${{ matrix.package }}
+      - run: .ci/terraform any .ci/test -timeout 3h -skip TestDocs ./internal/${{ matrix.package }}

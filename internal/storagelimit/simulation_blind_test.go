@@ -22,6 +22,7 @@ const (
 	pastTimestamps  blindSpot = "wrong timestamps that lie in the past"
 	heldRecords     blindSpot = "records that a future timestamp holds back"
 	uncountedDays   blindSpot = "the peaks of a week whose days cannot be counted"
+	onlyRemote      blindSpot = "a tiered topic whose records are all remote"
 )
 
 // blindSpots has the topics whose traffic the provider cannot know.
@@ -40,6 +41,7 @@ func (w *world) blindSpots(planned []*simulatedTopic) blindSpots {
 func (t *simulatedTopic) blindSpot(now int64, isPlanned bool) blindSpot {
 	isDeclared := t.declared > 0 && (isPlanned || !t.isForeign)
 	history := t.historyHours(now)
+	datedHistory := history - max(0, t.damage.clockError(now)) // a clock that is ahead prolongs the first day
 
 	switch {
 	case t.cleanup == byCompaction:
@@ -55,7 +57,7 @@ func (t *simulatedTopic) blindSpot(now int64, isPlanned bool) blindSpot {
 		}
 	case !isDeclared && history < t.cycleHours(), t.retentionHours < t.cycleHours():
 		return peaksOutlast
-	case !isDeclared && !isPlanned && history < 24 && t.logs[0].start == 0:
+	case !isDeclared && !isPlanned && datedHistory < 24 && t.logs[0].start == 0:
 		return firstDay
 	}
 	return ""
@@ -73,8 +75,15 @@ func (t *simulatedTopic) blindSpotOfDamage(now int64) blindSpot {
 		return pastTimestamps
 	case losesDays && (t.workload == weeklyCycle || t.hasRisenWithin(weekHours, now)):
 		return uncountedDays
+	case d.kind == raisedRetention && t.isOnlyRemote(): // the earlier, short retention has emptied the brokers
+		return onlyRemote
 	}
 	return ""
+}
+
+func (t *simulatedTopic) isOnlyRemote() bool {
+	hasLocalRecords := slices.ContainsFunc(t.logs, func(log partitionLog) bool { return log.bytes > 0 })
+	return t.cleanup == byTiering && !hasLocalRecords
 }
 
 func (t *simulatedTopic) hasRisenWithin(hours, now int64) bool {

@@ -4,6 +4,7 @@
 package storagelimit_test
 
 import (
+	"math"
 	"math/rand/v2"
 	"testing"
 
@@ -49,31 +50,37 @@ func TestSimulation_ProblemsStayEmptyOnASteadyFleet(t *testing.T) {
 }
 
 // Something makes one topic of a cluster grow, and all rates then stay as they are. A cluster counts if a disk really
-// exceeds its limit within four months, or is said to. The bounds are those of the default sample, which is about three
-// points better with cycles than a large one.
+// exceeds its limit within four months, or is said to. The percentages are those of 5,000 clusters, and a sample may
+// miss them by its [samplingError].
 func TestSimulation_HoursLeftMatchWhatHappens(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
 	even, cyclic := []workload{steady}, []workload{steady, dailyCycle, nightlyBatch, weeklyCycle}
 	for name, test := range map[string]struct {
-		patterns             clusterPatterns
-		leastRight, mostLate float64 // percentages
+		patterns    clusterPatterns
+		right, late float64 // percentages
 	}{
-		"steady traffic":               {clusterPatterns{even, even}, 95, 2},
-		"the other topics have cycles": {clusterPatterns{even, cyclic}, 84, 13},
+		"steady traffic":               {clusterPatterns{even, even}, 98, 2},
+		"the other topics have cycles": {clusterPatterns{even, cyclic}, 85, 14},
 		// The first days of a topic do not show its cycle, and the forecast has no peaks within a day.
-		"all topics have cycles": {clusterPatterns{cyclic, cyclic}, 71, 22},
+		"all topics have cycles": {clusterPatterns{cyclic, cyclic}, 68, 25},
 	} {
 		clusters := casesOr(t, 200)
 		right, early, late := judgeHoursLeft(t, clusters, test.patterns)
 		cases := right + early + late
 
 		t.Logf("%s: %d of %d are within 20%%, %d are early and %d late", name, right, cases, early, late)
-		if percent(right, cases) < test.leastRight || percent(late, cases) > test.mostLate || cases < clusters/3 {
-			t.Errorf("%s: want %v%% right, at most %v%% late, and a third of the clusters to count",
-				name, test.leastRight, test.mostLate)
+		leastRight, mostLate := test.right-samplingError(test.right, cases), test.late+samplingError(test.late, cases)
+		if percent(right, cases) < leastRight || percent(late, cases) > mostLate || cases < clusters/3 {
+			t.Errorf("%s: want %.1f%% right, at most %.1f%% late, and a third of the clusters to count",
+				name, leastRight, mostLate)
 		}
 	}
+}
+
+// samplingError is two standard errors of a percentage, in percentage points.
+func samplingError(percentage float64, cases int) float64 {
+	return 2 * math.Sqrt(percentage*(100-percentage)/float64(cases))
 }
 
 // clusterPatterns are the workloads from which the growing topic and the others are drawn.
