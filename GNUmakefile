@@ -47,6 +47,12 @@ NAMESPACE :=
 namespace:
 	@.ci/namespace "$$NAMESPACE"
 
+# make registry sets this to true. From then on, make generate also adapts the links of the pages that it writes.
+IN_REGISTRY := false
+
+registry:
+	@.ci/registry
+
 fmt:
 	$(TOOL) gofumpt -w .
 	.ci/terraform any terraform fmt -recursive examples
@@ -64,6 +70,7 @@ lint:
 
 generate:
 	.ci/terraform any $(TOOL) tfplugindocs generate --provider-name kafkastorage
+	$(if $(filter true,$(IN_REGISTRY)),.ci/registry)
 	.ci/terraform any terraform fmt -recursive examples
 
 figures:
@@ -120,5 +127,5 @@ sandbox:
 bench:
 	@.ci/terraform any go run ./internal/cmd/bench $(ARGS)
 
-.PHONY: default build install mirror uninstall namespace fmt lint generate figures messages demo sandbox bench
+.PHONY: default build install mirror uninstall namespace registry fmt lint generate figures messages demo sandbox bench
 .PHONY: cover test testacc test-slow test-quick test-race test-versions test-oldest test-newest test-tofu test-tofu-1.11

@@ -4,7 +4,11 @@
 package internal_test
 
 import (
+	"cmp"
+	"fmt"
+	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -20,19 +24,39 @@ var (
 	punctuation   = regexp.MustCompile(`[^\w\- ]`)
 )
 
-// Every link, anchor and picture must work in a clone. The provider is not published, so a URL with its name is dead.
+// Every link, anchor and picture must work in a clone, and after make registry also in a registry.
 func TestDocs_LinksAndPictures(t *testing.T) {
 	t.Parallel()
+	checkLinks(t, "..")
+}
 
-	for _, pattern := range []string{"../*.md", "../docs/*.md", "../docs/*/*.md", "../examples/*/*.md"} {
-		pages, err := filepath.Glob(pattern)
+// clone is a copy of the repository, and where its GNUmakefile says that it is published.
+type clone struct {
+	dir          string
+	isInRegistry bool
+	// ownURL matches an address of a file. It captures a path in the repository, or else a page of the manual.
+	ownURL *regexp.Regexp
+}
+
+func checkLinks(t *testing.T, dir string) {
+	t.Helper()
+	makefile := string(readFile(t, filepath.Join(dir, "GNUmakefile")))
+	address := regexp.MustCompile(`(?m)^ADDRESSES := ([^/]+)/([^/]+)/`).FindStringSubmatch(makefile)
+	c := clone{
+		dir: dir, isInRegistry: strings.Contains(makefile, "\nIN_REGISTRY := true\n"),
+		ownURL: regexp.MustCompile(fmt.Sprintf(`^https://(?:github\.com/%[2]s/terraform-provider-kafkastorage/`+
+			`(?:blob|raw)/main/(.+)|%[1]s/providers/%[2]s/kafkastorage/latest/docs/([^.]+))$`, address[1], address[2])),
+	}
+
+	for _, pattern := range []string{"*.md", "docs/*.md", "docs/*/*.md", "examples/*/*.md"} {
+		pages, err := fs.Glob(os.DirFS(dir), pattern)
 		if err != nil || len(pages) == 0 {
 			t.Fatalf("no pages match %s: %v", pattern, err)
 		}
 
 		for _, page := range pages {
-			for _, link := range linkOrPicture.FindAllStringSubmatch(prose(t, page), -1) {
-				if !resolves(t, page, link[1]) {
+			for _, link := range linkOrPicture.FindAllStringSubmatch(prose(t, filepath.Join(dir, page)), -1) {
+				if !c.resolves(t, page, link[1]) {
 					t.Errorf("%s: %s leads nowhere", page, link[1])
 				}
 			}
@@ -40,22 +64,39 @@ func TestDocs_LinksAndPictures(t *testing.T) {
 	}
 }
 
-func resolves(t *testing.T, page, link string) bool {
+func (c clone) resolves(t *testing.T, page, link string) bool {
 	t.Helper()
-	if strings.Contains(link, "://") {
-		return !strings.Contains(link, "kafkastorage")
+	if strings.Contains(link, "://") && !strings.Contains(link, "kafkastorage") {
+		return true
 	}
 
-	file, anchor, hasAnchor := strings.Cut(link, "#")
-	target := page
-	if file != "" {
-		target = filepath.Join(filepath.Dir(page), file)
-	}
-	if _, err := os.Stat(target); err != nil {
+	location, anchor, hasAnchor := strings.Cut(link, "#")
+	file, isServed := c.fileAt(page, location)
+	target := filepath.Join(c.dir, file)
+	if _, err := os.Stat(target); err != nil || !isServed {
 		return false
 	}
 
 	return !hasAnchor || slices.Contains(anchors(prose(t, target)), anchor)
+}
+
+// fileAt returns the file that a link means, and whether every reader of the page can open it that way.
+func (c clone) fileAt(page, location string) (file string, isServed bool) {
+	own := c.ownURL.FindStringSubmatch(location)
+	switch {
+	case location == "":
+		return page, true
+	case own != nil: // such an address is dead until the provider is published
+		return cmp.Or(own[1], "docs/"+own[2]+".md"), c.isInRegistry
+	}
+
+	file = path.Join(path.Dir(page), location)
+	if !c.isInRegistry || !strings.HasPrefix(page, "docs/") {
+		return file, true
+	}
+
+	// A registry only serves the pages under docs, and does not resolve relative links on the index page.
+	return file, page != "docs/index.md" && strings.HasPrefix(file, "docs/") && path.Ext(file) == ".md"
 }
 
 // anchors derives an ID from each heading as GitHub does, and adds those that tfplugindocs writes.

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -62,6 +63,36 @@ func TestMakeNamespace(t *testing.T) {
 		t.Errorf("an ignored file has changed:\n%s", got)
 	}
 }
+
+// Runs the commands that prepare a public registry on a copy of the manual and the examples.
+func TestMakeRegistry(t *testing.T) {
+	t.Parallel()
+	testenv.RequireTools(t, "make", "bash", "git")
+
+	dir := t.TempDir()
+	run(t, "bash", "-c", `cp -R GNUmakefile LICENSE *.md .ci docs examples templates "$0"`, dir)
+	run(t, "make", "-C", dir, "namespace", "NAMESPACE=acme")
+	run(t, "make", "-C", dir, "registry")
+	run(t, "make", "-C", dir, "registry") // as make generate does from now on
+
+	checkLinks(t, dir)
+	for file, kept := range map[string]string{
+		"GNUmakefile":                    "\nIN_REGISTRY := true\n",
+		"README.md":                      "\nmake demo",
+		"docs/guides/getting-started.md": "\nmake sandbox",
+		"templates/guides/getting-started.md.tmpl":    "\nmake sandbox",
+		"examples/fleet/README.md":                    "\n1. Copy this folder",
+		"examples/workflows/plan.yml":                 "uses: hashicorp/setup-terraform",
+		"examples/fleet/.github/workflows/topics.yml": "uses: hashicorp/setup-terraform",
+	} {
+		text := string(readFile(t, filepath.Join(dir, file)))
+		if left := fromSource.FindString(text); left != "" || !strings.Contains(text, kept) {
+			t.Errorf("%s must keep %q, and not mention %q", file, kept, left)
+		}
+	}
+}
+
+var fromSource = regexp.MustCompile(`make (-C \S+ )?install|PROVIDER_\w+|setup-go|from source`)
 
 func readFile(t *testing.T, name string) []byte {
 	t.Helper()

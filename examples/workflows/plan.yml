@@ -15,21 +15,24 @@ jobs:
       KAFKASTORAGE_SASL_PASSWORD: ${{ secrets.KAFKA_PASSWORD }}
     steps:
       - uses: actions/checkout@v7
-      - if: vars.PROVIDER_REPOSITORY == ''
-        run: echo "::error::Set the variable PROVIDER_REPOSITORY to your copy of the provider (OWNER/NAME)." && exit 1
-      # The lock file's checksum only matches a build from the same source, with the same Go version.
+
+      # Until the provider is in a registry, these steps build it. The lock file's checksum only matches a build from
+      # the same commit, with the same Go version.
+      - if: vars.PROVIDER_REPOSITORY == '' || vars.PROVIDER_COMMIT == ''
+        run: echo "::error::Set the variables PROVIDER_REPOSITORY (OWNER/NAME) and PROVIDER_COMMIT." && exit 1
       - uses: actions/checkout@v7
         with:
           repository: ${{ vars.PROVIDER_REPOSITORY }} # its code gets the Kafka password
           token: ${{ secrets.PROVIDER_TOKEN || github.token }} # a private repository needs the secret
           persist-credentials: false
-          ref: v0.1.0 # or a full commit hash
+          ref: ${{ vars.PROVIDER_COMMIT }} # the full hash of the commit that you installed
           path: .provider
       - uses: actions/setup-go@v7
         with:
           go-version: 1.26.10
           cache-dependency-path: .provider/go.sum # caches the modules and the build
-      - uses: hashicorp/setup-terraform@v4
       - run: make -C .provider install
+
+      - uses: hashicorp/setup-terraform@v4
       - run: terraform init -input=false
       - run: KAFKASTORAGE_REPORT_FILE="$GITHUB_STEP_SUMMARY" terraform plan -input=false

@@ -11,6 +11,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -38,7 +40,11 @@ func TestDocs_GettingStarted(t *testing.T) {
 
 	blocks := guideBlock.FindAllStringSubmatch(docs("guides/getting-started.md"), -1)
 	r := &reader{t: t, home: t.TempDir(), dir: t.TempDir()}
-	r.startSandbox(blocks[0][3])
+	commands := blocks[0][3]
+	if !strings.Contains(commands, "make install") { // after make registry; a test cannot rely on a release
+		commands = "make install\n" + commands
+	}
+	r.startSandbox(commands)
 
 	for _, block := range blocks[1:] {
 		caption, language, text := block[1], block[2], localAddress.ReplaceAllString(block[3], r.address)
@@ -58,6 +64,26 @@ func TestDocs_GettingStarted(t *testing.T) {
 			t.Fatalf("a reader cannot follow a block in %s", language)
 		}
 	}
+}
+
+// Runs the installation guide's commands in a root module, and then installs the provider from nothing but their files.
+func TestDocs_LockFileForAnotherSystem(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	testenv.RequireTools(t, "make")
+	blocks := blocksOf(docs("guides/installation.md"), "shell")
+	commands := blocks[slices.IndexFunc(blocks, func(block string) bool { return strings.Contains(block, " lock ") })]
+
+	w := tftest.NewWorkspace(t, "")
+	w.Env["CLONE"], w.Env["TF_CLI_CONFIG_FILE"] = must(filepath.Abs(root)), os.DevNull
+	w.Env["MAKEFLAGS"] = "-s flags=-buildvcs=false CGO_ENABLED=" + os.Getenv("CGO_ENABLED") // reuses the build cache
+
+	// The guide's runner is Linux, and this test's is whatever it runs on.
+	here := strings.NewReplacer("linux", runtime.GOOS, "amd64", runtime.GOARCH)
+	if got := w.StartProgram("bash", "-ec", here.Replace(commands)).Wait(); got.Code != tftest.Success {
+		t.Fatal(got.Text)
+	}
+	w.MustRun(tftest.Success, "init", "-lockfile=readonly")
 }
 
 // reader is someone with two terminals.

@@ -25,15 +25,16 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
 
-      - if: vars.PROVIDER_REPOSITORY == ''
-        run: echo "::error::Set the variable PROVIDER_REPOSITORY to your copy of the provider (OWNER/NAME)." && exit 1
-      # The lock file's checksum only matches a build from the same source, with the same Go version.
+      # Until the provider is in a registry, these steps build it. The lock file's checksum only matches a build from
+      # the same commit, with the same Go version.
+      - if: vars.PROVIDER_REPOSITORY == '' || vars.PROVIDER_COMMIT == ''
+        run: echo "::error::Set the variables PROVIDER_REPOSITORY (OWNER/NAME) and PROVIDER_COMMIT." && exit 1
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           repository: ${{ vars.PROVIDER_REPOSITORY }} # its code gets the Kafka password
           token: ${{ secrets.PROVIDER_TOKEN || github.token }} # a private repository needs the secret
           persist-credentials: false
-          ref: v0.1.0 # or a full commit hash
+          ref: ${{ vars.PROVIDER_COMMIT }} # the full hash of the commit that you installed
           path: .provider
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
