@@ -1,7 +1,7 @@
 # Set the brokers in KAFKASTORAGE_BOOTSTRAP_SERVERS. The provider reads the region from their names,
 # finds credentials as the AWS tools do, and assumes role_arn with them.
 provider "kafkastorage" {
-  platform = "msk" # with Express brokers: msk_express
+  platform = "msk" # also for Serverless; with Express brokers: msk_express
 
   sasl {
     mechanism = "aws-iam"
@@ -11,5 +11,5 @@ provider "kafkastorage" {
     }
   }
 
-  storage_quota {} # with Express brokers or Serverless, set capacity_bytes as a budget
+  storage_quota {}
 }

@@ -4,7 +4,6 @@
 package e2e_test
 
 import (
-	"math/big"
 	"regexp"
 	"slices"
 	"strconv"
@@ -25,11 +24,13 @@ import (
 // Recomputes the result columns of each table from its input columns.
 func TestDocs_Tables(t *testing.T) {
 	t.Parallel()
-	eventStreams := func(retention, segment, index, policy, partitions string) reservation.Reservation {
-		return reserved(platform.EventStreams, partitions, topicconfig.Settings{
+	eventStreams := func(retention, segment string) reservation.Reservation {
+		settings := topicconfig.Settings{
 			topicconfig.RetentionBytes: parsed(retention), topicconfig.SegmentBytes: parsed(segment),
-			topicconfig.SegmentIndexBytes: parsed(index), topicconfig.CleanupPolicy: policy,
-		})
+		}
+		return must(platform.EventStreams.Reservation.Of(reservation.Input{
+			Partitions: 1, ReplicationFactor: 3, Settings: settings.Over(platform.EventStreams.Defaults),
+		}))
 	}
 
 	for _, table := range []struct {
@@ -37,31 +38,12 @@ func TestDocs_Tables(t *testing.T) {
 		given         int
 		compute       func(row []string) []string
 	}{
-		{"guides/reserved-size.md", "| `retention.bytes` | `segment.bytes` |", 5, func(row []string) []string {
-			got := eventStreams(row[0], row[1], row[2], row[3], row[4])
-			segments := strconv.FormatInt(got.Segments, 10)
-			if row[3] == "compact" {
-				segments = "–"
-			}
-			return []string{segments, grouped(got.ReservedBytes), units.Readable(big.NewInt(got.ReservedBytes))}
-		}},
 		{"guides/reserved-size.md", "| `segment.bytes` | Reserved bytes", 1, func(row []string) []string {
-			return []string{grouped(eventStreams("1 GiB", row[0], "10 MiB", "delete", "1").ReservedBytes)}
+			return []string{grouped(eventStreams("1 GiB", row[0]).ReservedBytes)}
 		}},
 		{"guides/reserved-size.md", "| Setting |", 1, func(row []string) []string {
 			key := strings.Trim(row[0], "`")
 			return []string{platform.EventStreams.Defaults[key], platform.Kafka.Defaults[key]}
-		}},
-		{"guides/tiered-storage.md", "| `retention.bytes` | `local.retention.bytes` |", 5, func(row []string) []string {
-			settings := topicconfig.Settings{
-				topicconfig.RetentionBytes: parsed(row[0]), topicconfig.SegmentBytes: parsed(row[2]),
-			}
-			untiered := reserved(platform.Kafka, row[3], settings)
-			tiered := reserved(platform.Kafka, row[3], topicconfig.Settings{
-				topicconfig.RemoteStorageEnable: "true", topicconfig.LocalRetentionBytes: parsed(row[1]),
-			}.Over(settings))
-			remote, _ := tiered.Remote.Bounded()
-			return []string{grouped(untiered.ReservedBytes), grouped(tiered.ReservedBytes), grouped(remote)}
 		}},
 		{"guides/retention.md", "| Bytes per second of a partition |", 3, func(row []string) []string {
 			return []string{summary(row[0], topicconfig.Settings{
@@ -70,7 +52,7 @@ func TestDocs_Tables(t *testing.T) {
 			})}
 		}},
 		{"guides/event-streams.md", "| `retention.bytes` |", 2, func(row []string) []string {
-			return []string{eventStreams(row[0], row[1], "10 MiB", "delete", "1").Amount().String()}
+			return []string{eventStreams(row[0], row[1]).Amount().String()}
 		}},
 	} {
 		for _, row := range tableRows(t, docs(table.page), table.columns) {
@@ -80,12 +62,6 @@ func TestDocs_Tables(t *testing.T) {
 			}
 		}
 	}
-}
-
-func reserved(p platform.Platform, partitions string, settings topicconfig.Settings) reservation.Reservation {
-	return must(p.Reservation.Of(reservation.Input{
-		Partitions: number(partitions), ReplicationFactor: 3, Settings: settings.Over(p.Defaults),
-	}))
 }
 
 // summary returns the timeline summary for a retention of three days.

@@ -4,6 +4,7 @@
 package e2e_test
 
 import (
+	"regexp"
 	"testing"
 	"time"
 
@@ -11,24 +12,47 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// The topic has filled its retention of 4 days. Its three replicas of 880 MB are 88% of the budget, and of the smaller
-// disks.
-func TestDocs_SteadyUsageAboveTheLimitDoesNotPage(t *testing.T) {
+// Runs the paging recipe as the guide prints it, with its budget of 1,024 GiB. The topic has three replicas.
+func TestDocs_TimeLeftOpensATicketOrPages(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, tieredFake())
-	fake.CreateTopic(t, "orders", 1, map[string]string{"retention.ms": "345600000", "segment.bytes": "1048576"})
-	fake.WriteAged(t, "orders", 1, kafkatest.Every(time.Hour, 96))
+	const gib, day, year = 1 << 30, 24 * time.Hour, 365 * 24 * time.Hour
+	recipe := blockWith(docs("guides/nightly-check.md"), "hours_until_limit")
+	withoutBudget := regexp.MustCompile(`(?m)^ +(topic_prefix|capacity_bytes) .*\n`).ReplaceAllString(recipe, "")
 
-	w := tftest.NewWorkspace(t, "")
-	writeExample(w, fake, blockWith(docs("guides/nightly-check.md"), "hours_until_limit")+
-		`output "is_above" { value = data.kafkastorage_disk_usage.usual.hours_until_limit == 0 }`)
+	for name, test := range map[string]struct {
+		configuration                string
+		diskGiB, storedGiB, dailyGiB int64
+		retention                    time.Duration
+		hidesDisk                    bool
+		want                         string
+	}{
+		"little usage":             {recipe, 4000, 40, 10, 4 * day, false, "none"},
+		"a problem without a time": {recipe, 4000, 40, 10, 4 * day, true, "ticket"},
+		// (870 - 300) GiB at 30 GiB a day
+		"the budget reaches 85% in 19 days": {recipe, 4000, 100, 10, year, false, "ticket"},
+		"the budget stays at 88%":           {recipe, 4000, 300, 10, 29 * day, false, "ticket"},
+		"the disks stay at 88%":             {withoutBudget, 340, 300, 10, 29 * day, false, "ticket"},
+		// (1,024 - 969) GiB at 120 GiB a day
+		"the budget is full in 11 hours": {recipe, 4000, 323, 40, year, false, "page"},
+		// (114 - 100) GiB at 10 GiB a day
+		"the disks reach 95% in 34 hours": {recipe, 120, 100, 10, year, false, "page"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			fake := kafkatest.StartFake(t, tieredFake())
+			if err := fake.SimulateTraffic(test.diskGiB*gib, []kafkatest.FakeTraffic{{
+				Topic: "payments.booked", Partitions: 1, Retention: test.retention,
+				StoredBytes: test.storedGiB * gib, BytesPerDay: test.dailyGiB * gib, LastDayBytes: test.dailyGiB * gib,
+			}}); err != nil {
+				t.Fatal(err)
+			}
+			if test.hidesDisk {
+				fake.HideDisks(1)
+			}
 
-	for budget, size := range map[string]int64{"3000000000": 1e12, "": 1e9} {
-		w.Env["KAFKASTORAGE_CAPACITY_BYTES"] = budget
-		fake.SetDisks(kafkatest.FakeDisks{TotalBytes: size, UsedBytes: 88e7, Topics: map[string]int64{"orders": 88e7}})
-		got := tftest.PickJSON(w.Outputs(), "action", "is_above")
-		if got["action"] != `"ticket"` || got["is_above"] != "true" {
-			t.Errorf("budget %q, disks of %d bytes: %v", budget, size, got)
-		}
+			w := tftest.NewWorkspace(t, "")
+			writeExample(w, fake, test.configuration)
+			w.Plan(tftest.Changes).Contains(t, `action = "`+test.want+`"`)
+		})
 	}
 }

@@ -28,17 +28,21 @@ func skipUnsupported(t *testing.T, example string) {
 }
 
 var (
-	authenticates  = regexp.MustCompile(`(?m)^  sasl +(= )?\{|^    certificate_pem `)
-	namesService   = regexp.MustCompile(`(?m)^provider "kafkastorage" \{\n  platform = `)
-	listsTopics    = regexp.MustCompile(`(?m)^list "(\w+)"`)
-	needsCluster   = regexp.MustCompile(`(?m)^(resource|data) "kafkastorage_`)
-	needsTerraform = regexp.MustCompile(`(?m)^  identity = \{`)
-	foreignTopic   = regexp.MustCompile(
+	authenticates = regexp.MustCompile(`(?m)^  sasl +(= )?\{|^    certificate_pem `)
+	namesService  = regexp.MustCompile(`(?m)^provider "kafkastorage" \{\n  platform = `)
+	listsTopics   = regexp.MustCompile(`(?m)^list "(\w+)"`)
+	needsCluster  = regexp.MustCompile(`(?m)^(resource|data) "kafkastorage_`)
+	hasIdentity   = regexp.MustCompile(`(?m)^  identity = \{`)
+	foreignTopic  = regexp.MustCompile(
 		`(?m)^(?:data "\w+"|resource "kafkastorage_topic_tiered_storage") "\w+" \{\n  (?:name|topic) += "([^"]+)"`,
 	)
 	namesResource    = regexp.MustCompile(`[^.\w](kafkastorage_\w+)\.(\w+)`)
 	outputWithResult = regexp.MustCompile(`(?m)^output "(\w+)" \{\n  value = .* # (.+)\n\}`)
 )
+
+// explainedWarning matches the warnings that are the point of an example, or that its page announces.
+var explainedWarning = regexp.MustCompile(`Warning: (Storage limit is checked during apply|` +
+	`Check block assertion failed|Password of an existing user will be overwritten|.* no longer be managed)`)
 
 // Applies every example and code block, and expects an empty plan afterwards. TestDemo covers the quickstart, and
 // TestDocs_Fleet the fleet example.
@@ -66,11 +70,11 @@ func TestDocs_EveryBlockWorks(t *testing.T) {
 			switch {
 			case listsTopics.MatchString(block):
 				checkListBlocks(t, block)
+				runQuery(t, block)
 			case namesService.MatchString(block):
 				runServiceExample(t, block)
 			case authenticates.MatchString(block):
 				runAuthenticationExample(t, block)
-			case needsTerraform.MatchString(block): // 1.12; TestTopicImport_ByIdentityBlock runs one
 			default:
 				runExample(t, block, sorted)
 			}
@@ -108,6 +112,9 @@ func runExample(t *testing.T, block string, others []string) {
 	fake.SetDisks(disks)
 
 	w := tftest.NewWorkspace(t, "")
+	if hasIdentity.MatchString(block) { // which needs Terraform 1.12
+		w.UseNewest()
+	}
 	if strings.HasPrefix(block, "import {") { // first create the object to import
 		writeExample(w, fake, declared)
 		w.Apply(tftest.Success)
@@ -119,11 +126,12 @@ func runExample(t *testing.T, block string, others []string) {
 		declared = ""
 	}
 
-	if strings.Contains(block, "limit_bytes") {
+	if strings.Contains(block, "The provider needs a storage_quota block with capacity_bytes") {
 		w.Env["KAFKASTORAGE_CAPACITY_BYTES"] = "1099511627776"
 	}
 	writeExample(w, fake, block+declared)
-	w.Apply(tftest.Success)
+	applied := w.Apply(tftest.Success)
+	tftest.Result{Text: explainedWarning.ReplaceAllString(applied.Text, "")}.Omits(t, "Warning")
 	if needsCluster.MatchString(block + declared) {
 		w.Plan(tftest.NoChanges)
 	}
@@ -135,8 +143,7 @@ func runExample(t *testing.T, block string, others []string) {
 	}
 }
 
-// checkListBlocks compares a list resource's page with its schema, because the page is not generated. Running list
-// blocks requires Terraform 1.14.
+// checkListBlocks compares a list resource's page with its schema, because the page is not generated.
 func checkListBlocks(t *testing.T, text string) {
 	t.Helper()
 	_, schema := schemas(t)
@@ -149,33 +156,13 @@ func checkListBlocks(t *testing.T, text string) {
 	}
 }
 
-// The README's error must be the one that its configuration produces. The plan passes without either topic's rate, so
-// only the second call can fail. It also passes with the suggestion, whose report the README quotes.
-func TestDocs_ReadmeError(t *testing.T) {
-	t.Parallel()
-	page := readText(readme)
-	fake := kafkatest.StartFake(t, tieredFake())
-	fake.CreateTopic(t, "orders", 1, nil)
-	fake.SetDisks(kafkatest.FakeDisks{
-		TotalBytes: 1 << 40, UsedBytes: 600 << 30, Topics: map[string]int64{"orders": 600 << 30},
-	})
-	w, example := tftest.NewWorkspace(t, ""), blocksOf(page, "terraform")[0]
-
-	writeExample(w, fake, example)
-	title, detail, _ := strings.Cut(blocksOf(page, "text")[0], "\n\n")
-	w.Plan(tftest.Failure).Contains(t, title, strings.TrimSpace(detail))
-
-	for _, rate := range []string{"409600", "81920"} {
-		writeExample(w, fake, strings.Replace(example, "throughput_bytes_per_second = "+rate, "", 1))
-		w.Plan(tftest.Changes).Omits(t, "Warning")
-	}
-
-	file := reportTo(w)
-	writeExample(w, fake, strings.Replace(example, "604800000", "518400000", 1))
-	w.Plan(tftest.Changes).Omits(t, "Warning")
-	quoted := regexp.MustCompile(`(?m)(^>.*\n)+`).FindString(page)
-	file.take().Contains(t, readReport(regexp.MustCompile(`(?m)^> ?`).ReplaceAllString(quoted, "")).Text,
-		"| `clicks` |")
+// runQuery runs list blocks, which need Terraform 1.14.
+func runQuery(t *testing.T, block string) {
+	w := tftest.NewWorkspace(t, "")
+	w.UseNewest()
+	writeExample(w, kafkatest.StartFake(t, tieredFake()), `provider "kafkastorage" {}`)
+	w.WriteFiles(map[string]string{"example.tfquery.hcl": block})
+	w.MustRun(tftest.Success, "query", "-no-color")
 }
 
 // The report in the guide must be the one of the data source's example, both in the file and in the attribute.
@@ -189,9 +176,9 @@ func TestDocs_StorageReport(t *testing.T) {
 	w := tftest.NewWorkspace(t, "")
 
 	writeExample(w, fake, blocksOf(docs("data-sources/reserved_storage.md"), "terraform")[0])
-	w.Env["KAFKASTORAGE_CAPACITY_BYTES"], w.Env["KAFKASTORAGE_ADVICE"] = "1099511627776", "false"
+	w.Env["KAFKASTORAGE_CAPACITY_BYTES"] = "1099511627776" // the page asks for a storage_quota
 	file := reportTo(w)
-	w.Plan(tftest.Changes, "-out=saved")
+	w.Plan(tftest.Changes, "-out=saved").Omits(t, "Warning")
 	var plan struct {
 		Prior tftest.State `json:"prior_state"`
 	}
@@ -311,6 +298,8 @@ this plan adds 132460314624 bytes of reserved storage, more than 107374182400
 	}
 }
 
+// The labels get a prefix, because they cannot begin with a digit or a hyphen. They are unique, because Kafka rejects
+// names that only differ in periods and underscores.
 func TestDocs_ImportBlocksWorkForEveryName(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -337,11 +326,4 @@ func TestDocs_FirstTimelineExamplesHaveRealDates(t *testing.T) {
 		got.Contains(t, `deleted_by = "2026-02-`)
 		got.Omits(t, "1970-")
 	}
-}
-
-func TestDocs_PrefixValidationRejectsAnEmptyPrefix(t *testing.T) {
-	t.Parallel()
-	block := blockWith(docs("guides/migrating.md"), `variable "prefix"`)
-
-	tftest.NewWorkspace(t, block).Plan(tftest.Failure, "-var=prefix=").Contains(t, "every topic")
 }

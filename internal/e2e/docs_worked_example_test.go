@@ -7,6 +7,7 @@ package e2e_test
 
 import (
 	"encoding/json"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -15,14 +16,49 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-// Runs the worked example of the storage limit guide on the sandbox, with each accounting.
-func TestDocs_WorkedExample(t *testing.T) {
-	t.Parallel()
-	w, page := tftest.NewWorkspace(t, ""), docs("guides/storage-limit.md")
+// onSandbox returns a workspace with the environment that Getting started sets.
+func onSandbox(t *testing.T) *tftest.Workspace {
+	t.Helper()
+	w := tftest.NewWorkspace(t, "")
 	testenv.RequireTools(t, "bash")
+
 	sandbox := &reader{t: t}
 	sandbox.startSandbox("go run ./internal/cmd/sandbox")
 	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], w.Env["KAFKASTORAGE_TLS_ENABLED"] = sandbox.address, "false"
+	return w
+}
+
+// The README's error must be the one that its configuration gets on the sandbox, as in Getting started. The plan passes
+// without either topic's rate, so only the second call can fail. It also passes with the suggestion, whose report the
+// README quotes.
+func TestDocs_ReadmeError(t *testing.T) {
+	t.Parallel()
+	w, page := onSandbox(t), readText(readme)
+	example := strings.Replace(blocksOf(page, "terraform")[0],
+		"kafka.example.com:9093", w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], 1)
+	plan := func(code int, configuration string) tftest.Result {
+		w.WriteFiles(map[string]string{"main.tf": configuration})
+		return w.Plan(code)
+	}
+
+	title, detail, _ := strings.Cut(blocksOf(page, "text")[0], "\n\n")
+	plan(tftest.Failure, example).Contains(t, title, strings.TrimSpace(detail))
+
+	for _, rate := range []string{"409600", "81920"} {
+		plan(tftest.Changes, strings.Replace(example, "throughput_bytes_per_second = "+rate, "", 1)).Omits(t, "Warning")
+	}
+
+	file := reportTo(w)
+	plan(tftest.Changes, strings.Replace(example, "604800000", "518400000", 1)).Omits(t, "Warning")
+	quoted := regexp.MustCompile(`(?m)(^>.*\n)+`).FindString(page)
+	file.take().Contains(t, readReport(regexp.MustCompile(`(?m)^> ?`).ReplaceAllString(quoted, "")).Text,
+		"| `clicks` |")
+}
+
+// Runs the worked example of the storage limit guide on the sandbox, with each accounting.
+func TestDocs_WorkedExample(t *testing.T) {
+	t.Parallel()
+	w, page := onSandbox(t), docs("guides/storage-limit.md")
 
 	for column, accounting := range map[int]string{2: `"reserved"`, 3: `"measured"`} {
 		example := strings.Replace(blockWith(page, `"example"`), `"reserved"`, accounting, 1)

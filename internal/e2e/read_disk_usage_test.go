@@ -170,31 +170,6 @@ func TestDocs_NightlyChecksNoticeTraffic(t *testing.T) {
 	}
 }
 
-// The topic adds 75 MB a day, and keeps it.
-func TestDocs_TimeLeftOpensATicketOrPages(t *testing.T) {
-	t.Parallel()
-	fake := kafkatest.StartFake(t, tieredFake())
-	fake.CreateTopic(t, "orders", 1, map[string]string{"retention.ms": "-1"})
-	fake.WriteAged(t, "orders", 1, kafkatest.Every(time.Hour, 96))
-
-	example := blockWith(docs("guides/nightly-check.md"), "hours_until_limit")
-	w := tftest.NewWorkspace(t, "")
-	writeExample(w, fake, example)
-
-	for size, want := range map[int64]string{1e12: "none", 1e10: "ticket", 1e9: "ticket", 4e8: "page", 3e8: "page"} {
-		fake.SetDisks(kafkatest.FakeDisks{TotalBytes: size, UsedBytes: 3e8, Topics: map[string]int64{"orders": 3e8}})
-		if got := w.Outputs()["action"]; got != want {
-			t.Errorf("disks of %d bytes: %v, want %s", size, got, want)
-		}
-	}
-
-	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1e12, UsedBytes: 3e8, Topics: map[string]int64{"orders": 3e8}})
-	fake.HideDisks(1)
-	if got := w.Outputs()["action"]; got != "ticket" {
-		t.Errorf("a problem without a time: %v", got)
-	}
-}
-
 func TestDiskUsage_SearchesNoMoreThanAGrowingPlan(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())

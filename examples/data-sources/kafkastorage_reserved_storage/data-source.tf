@@ -3,7 +3,6 @@ locals {
     "orders.created" = {
       partitions = 12
       config = {
-        "retention.ms"    = 259200000  # 3 days
         "retention.bytes" = 1073741824 # 1 GiB per partition
         "segment.bytes"   = 134217728  # 128 MiB
       }

@@ -7,16 +7,8 @@ output "segments" {
   value = local.reservation.segments # 11
 }
 
-output "index_bytes" {
-  value = local.reservation.index_bytes # 230686720
-}
-
 output "per_partition_bytes" {
   value = local.reservation.per_partition_bytes # 12041846784
-}
-
-output "copies" {
-  value = local.reservation.copies # 3
 }
 
 output "reserved_bytes" {
