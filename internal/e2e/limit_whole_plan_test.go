@@ -50,7 +50,7 @@ func skipIfIncomplete(t *testing.T, got tftest.Result, changed int) {
 
 	log, err := os.ReadFile(waitLog(t))
 	if !strings.Contains(string(log), server.LullMessage) {
-		t.Fatalf("the error counts %s of %d topics, and the log shows no wait (read error: %v)", counted[1], changed, err)
+		t.Fatalf("%s of %d topics are counted, and the log shows no wait (read error: %v)", counted[1], changed, err)
 	}
 	t.Skipf("Terraform paused after %s of %d topics, which ended the provider's wait", counted[1], changed)
 }
@@ -63,8 +63,11 @@ func expectLargestTopicNamed(t *testing.T, c cluster) {
 	small := manyTopics("small", 30, keepsBytes(1<<30))
 	tooLarge := small + topic("large", 1, keepsBytes(60<<30))
 
+	// No other call can come while this one waits, so the wait always ends with a lull.
 	w.Write(tooLarge)
+	logWait(w)
 	w.Plan(tftest.Failure, "-parallelism=1").Contains(t, "Error: "+titleLimit)
+	tftest.Result{Text: readText(waitLog(t))}.Contains(t, server.LullMessage)
 
 	logWait(w)
 	got := w.ExpectError(tooLarge, titleLimit)
