@@ -4,7 +4,7 @@ data "kafkastorage_topic" "orders" {
 
 # The effective value, and whether it is an override or inherited.
 output "orders_retention" {
-  value = "${data.kafkastorage_topic.orders.settings["retention.ms"].value} ms, from ${data.kafkastorage_topic.orders.settings["retention.ms"].source}"
+  value = data.kafkastorage_topic.orders.settings["retention.ms"]
 }
 
 # The functions accept the data source itself, or a modified copy of it.
