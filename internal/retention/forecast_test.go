@@ -268,7 +268,7 @@ func TestSummary(t *testing.T) {
 		{apsara(t, 8*kib, 0, 80), "Kept for 3 d, but up to 4 d 12 h, because a segment stays active for 1 d 12 h."},
 		{
 			apsara(t, 8*kib, 0, 87),
-			"Kept for only 0 ms to 1 d 12 h instead of 3 d, because ApsaraMQ deletes the oldest segments while its " +
+			"Kept for at most 1 d 12 h instead of 3 d, because ApsaraMQ deletes the oldest segments while its " +
 				"disk is 87 % full.",
 		},
 		{

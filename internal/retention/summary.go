@@ -64,9 +64,12 @@ func (e engine) headline(l lifecycle) string {
 	case reason == BySize:
 		return fmt.Sprintf("Kept for %s%s%s, because a partition keeps %s.",
 			only, formatRange(e.timeToWrite(bytes), age), instead, units.FormatBytes(bytes))
-	case reason == ByDisk:
-		return fmt.Sprintf("Kept for %s%s%s, because %s deletes the oldest segments while its disk is %d %% full.",
-			only, formatRange(0, age), instead, e.Cleanup.Service, e.DiskUsedPercent)
+	case reason == ByDisk: // a segment can be deleted as soon as it has rolled
+		if only == "" {
+			instead = ""
+		}
+		return fmt.Sprintf("Kept for at most %s%s, because %s deletes the oldest segments while its disk is %d %% full.",
+			FormatDuration(age), instead, e.Cleanup.Service, e.DiskUsedPercent)
 	case FormatDuration(age) == FormatDuration(ms):
 		return fmt.Sprintf("Kept for %s.", FormatDuration(ms))
 	}

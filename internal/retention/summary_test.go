@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"regexp"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
@@ -138,7 +139,7 @@ var (
 // statedAge returns an age in a summary, and the unit of its second number.
 func statedAge(t *testing.T, which *regexp.Regexp, summary string) (age, unit int64) {
 	t.Helper()
-	match := which.FindStringSubmatch(summary)
+	match := which.FindStringSubmatch(strings.Replace(summary, "at most", "0 ms to", 1))
 	if match == nil {
 		t.Fatalf("no age in %q", summary)
 	}
