@@ -251,6 +251,7 @@ func planInFull(w *tftest.Workspace, configuration string) (code int, full []dia
 // rejections returns the full errors of a plan that changes a number of topics. It has none if the plan passes.
 func rejections(w *tftest.Workspace, configuration string, changed int) (errors []diagnostic) {
 	w.T.Helper()
+	logWait(w)
 	_, full := planInFull(w, configuration)
 	for _, d := range full {
 		if d.Severity == "error" {

@@ -87,6 +87,7 @@ func followSuggestions(w *tftest.Workspace, wanted sizedTopic) (edits []sizedTop
 	}
 
 	// Only an exceeded limit waits for the other topics of the plan.
+	logWait(w)
 	got := plan(wanted)
 	if wanted.neighbors > 0 {
 		got = fullLimitMessage(got)
