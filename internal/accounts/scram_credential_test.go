@@ -139,7 +139,8 @@ func TestScramCredential_KeepsTheIterationsUntilThePasswordIsSet(t *testing.T) {
 	orders := func(body string) string { return tftest.ScramUser("a", "orders", "512", body) }
 	expectIterations := func(want string) {
 		t.Helper()
-		kafkatest.ExpectObjects(t, kafkatest.NewAuditor(t, fake.Bootstrap()).Credentials(), "orders SCRAM-SHA-512 "+want)
+		credentials := kafkatest.NewAuditor(t, fake.Bootstrap()).Credentials()
+		kafkatest.ExpectObjects(t, credentials, "orders SCRAM-SHA-512 "+want)
 	}
 	tftest.WithProvider(t, plainKafka(fake)).ApplyConfig(orders("password = \"a-secret\"\niterations = 8192"))
 

@@ -60,12 +60,13 @@ func randomBulkChange(random *rand.Rand) (planned bulkPlan, traffic []kafkatest.
 		}
 
 		today := topicValues{timeKey: oneOf[int64](random, 1, 2, 3) * dayMs, "partitions": oneOf(random, 3, partitions)}
+		perDay := bytes / days
 		for _, b := range topics {
 			b.today, b.rate = values.with(today), 0
 			planned, traffic = append(planned, b), append(traffic, kafkatest.FakeTraffic{
 				Topic: b.name, Partitions: int32(today["partitions"]),
 				Retention:   time.Duration(b.today[retentionMs]) * time.Millisecond,
-				StoredBytes: bytes / days * (today[timeKey] / dayMs), BytesPerDay: bytes / days, LastDayBytes: bytes / days,
+				StoredBytes: perDay * (today[timeKey] / dayMs), BytesPerDay: perDay, LastDayBytes: perDay,
 			})
 		}
 	}
@@ -87,7 +88,8 @@ func bulkCluster(t *testing.T, planned bulkPlan, traffic []kafkatest.FakeTraffic
 
 		settings := map[string]string{"segment.bytes": fmt.Sprint(b.today["segment.bytes"])}
 		if b.isTiered {
-			settings[enableKey], settings[localKey] = "true", fmt.Sprint(b.today[localKey]+b.today["local_retention_ms"])
+			settings[enableKey] = "true"
+			settings[localKey] = fmt.Sprint(b.today[localKey] + b.today["local_retention_ms"])
 		}
 		alter(t, fake, b.name, settings)
 	}

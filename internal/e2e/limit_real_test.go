@@ -127,12 +127,18 @@ func TestRealStorageLimit_SuggestsAModuleDefaultThatKeepsAllRecords(t *testing.T
 	c.create(kafkatest.RealTopic{Name: "sentinel", Partitions: 1, Settings: map[string]string{retentionMs: "1"}})
 
 	must(0, os.Mkdir(filepath.Join(w.Dir, "topic"), 0o700))
+	const config = `config = { "retention.ms" = var.retention_ms, "segment.bytes" = 1048576 }`
 	setDefault := func(ms int64) {
 		w.WriteFiles(map[string]string{"topic/main.tf": tftest.RequiredProviders +
 			fmt.Sprintf("variable \"name\" {}\nvariable \"retention_ms\" { default = %d }\n", ms) +
-			topicAt("t", "${var.name}", 1, `config = { "retention.ms" = var.retention_ms, "segment.bytes" = 1048576 }`)})
+			topicAt("t", "${var.name}", 1, config)})
 	}
-	root := fmt.Sprintf("module \"t\" {\n  source = \"./topic\"\n  count = %d\n  name = \"t${count.index}\"\n}\n", topics)
+	root := fmt.Sprintf(`module "t" {
+  source = "./topic"
+  count  = %d
+  name   = "t${count.index}"
+}`, topics)
+
 	setDefault(3 * dayMs)
 	w.Write(root)
 	w.MustRun(tftest.Success, "get")

@@ -16,9 +16,9 @@ import (
 
 // Unless a test says otherwise, the cluster is the sandbox: each disk of 1,024 GiB holds 600, and may hold 870.
 
-func weekly(partitions int64) topicValues {
+func weekly() topicValues {
 	return topicValues{
-		"partitions": partitions, "replication_factor": 3, retentionMs: 7 * dayMs, "segment.bytes": 128 << 20,
+		"partitions": 6, "replication_factor": 3, retentionMs: 7 * dayMs, "segment.bytes": 128 << 20,
 	}
 }
 
@@ -51,7 +51,7 @@ func expectEditPasses(w *tftest.Workspace, planned bulkPlan, errors ...diagnosti
 func TestRemedy_CapsEqualTopics(t *testing.T) {
 	t.Parallel()
 	w := limitedWorkspace(t, sandboxCluster(t), "kafka")
-	planned := equalTopics("t", 9, 57<<10, weekly(6))
+	planned := equalTopics("t", 9, 57<<10, weekly())
 
 	expectEditPasses(w, planned, expectRejection(w, planned.String(), 9, "to 89%",
 		`To fit, set "retention.ms" = "432000000" (5 days) on the 9 new topics that exceed it: "t0", "t1"`))
@@ -60,7 +60,7 @@ func TestRemedy_CapsEqualTopics(t *testing.T) {
 func TestRemedy_EditsEnoughExistingTopics(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
-	twoReplicas := weekly(6).with(topicValues{"replication_factor": 2})
+	twoReplicas := weekly().with(topicValues{"replication_factor": 2})
 
 	for name, test := range map[string]struct {
 		applied bulkPlan
@@ -68,11 +68,13 @@ func TestRemedy_EditsEnoughExistingTopics(t *testing.T) {
 		want    string
 	}{
 		"a longer retention": {
-			equalTopics("t", 3, 140<<10, weekly(6)), topicValues{retentionMs: 10 * dayMs},
+			equalTopics("t", 3, 140<<10, weekly()),
+			topicValues{retentionMs: 10 * dayMs},
 			"The plan sets retention.ms = 864000000 (10 days) on 3 topics",
 		},
 		"more replicas": {
-			equalTopics("t", 5, 130<<10, twoReplicas), topicValues{"replication_factor": 3},
+			equalTopics("t", 5, 130<<10, twoReplicas),
+			topicValues{"replication_factor": 3},
 			"The plan sets replication_factor = 3 on 5 topics",
 		},
 	} {
@@ -90,7 +92,8 @@ func TestRemedy_FixesOfTwoErrorsPassTogether(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
 	sized := func(name string, partitions, bytes int64) bulkPlan {
-		return equalTopics(name, 1, 0, topicValues{"partitions": partitions, retentionBytes: bytes, "segment.bytes": 1 << 26})
+		values := topicValues{"partitions": partitions, retentionBytes: bytes, "segment.bytes": 1 << 26}
+		return equalTopics(name, 1, 0, values)
 	}
 	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
 	fake.CreateTopic(t, "old", 30, map[string]string{retentionBytes: "1048576", "segment.bytes": "10485760"})
@@ -109,13 +112,13 @@ func TestRemedy_FixesOfTwoErrorsPassTogether(t *testing.T) {
 	}
 }
 
-// Each topic writes 346 GiB a day, so one day of all eleven is far too much.
+// Each topic gets 346 GiB a day, so even one day of all eleven is far too much.
 func TestRemedy_HasAnAmountForEachKindOfLimit(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
 	w := limitedWorkspace(t, sandboxCluster(t), "kafka", "capacity_bytes = 10995116277760", `topic_prefix = "t"`)
 
-	got := expectRejection(w, equalTopics("t", 11, 4200<<10, weekly(6)).String(), 11, "The plan must shrink by")
+	got := expectRejection(w, equalTopics("t", 11, 4200<<10, weekly()).String(), 11, "The plan must shrink by")
 	tftest.Result{Text: got.Detail}.Contains(t, "TiB in the budget and at least", "TiB on broker")
 }
 
@@ -124,9 +127,9 @@ func TestRemedy_CountsARaisedRateAsPartOfThePlan(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
 	w := limitedWorkspace(t, sandboxCluster(t), "kafka")
-	w.ApplyConfig(equalTopics("hot", 1, 100<<10, weekly(6)).String())
+	w.ApplyConfig(equalTopics("hot", 1, 100<<10, weekly()).String())
 
-	planned := slices.Concat(equalTopics("hot", 1, 600<<10, weekly(6)), equalTopics("small", 1, 30<<10, weekly(6)))
+	planned := slices.Concat(equalTopics("hot", 1, 600<<10, weekly()), equalTopics("small", 1, 30<<10, weekly()))
 	expectRejection(w, planned.String(), 2, `Topic "hot0" at 600.0 KiB/s adds the most: 288.`,
 		"the plan sets throughput_bytes_per_second = 614400", "this plan adds 306.")
 }
@@ -139,8 +142,8 @@ func TestRemedy_NamesWhatThePlanFreesBeforeTheFix(t *testing.T) {
 	named := func(name string, gibibytes int64) string { return topicAt("t", name, 3, keepsBytes(gibibytes<<30)) }
 	w.ApplyConfig(named("old", 52))
 
-	expectRejection(w, named("new", 52), 1, `This plan also deletes topic "old". Apply that first, because it frees no `+
-		"room within the same plan. To fit, set")
+	expectRejection(w, named("new", 52), 1, `This plan also deletes topic "old". Apply that first, because it `+
+		"frees no room within the same plan. To fit, set")
 	expectRejection(w, named("old", 5)+topic("new", 3, keepsBytes(52<<30)), 2, `This plan also shrinks topic "old".`)
 	got := expectRejection(w, named("old", 52)+topic("new", 3, keepsBytes(52<<30)), 1)
 	tftest.Result{Text: got.Detail}.Omits(t, "deletes", "shrinks")
@@ -168,11 +171,12 @@ func TestRemedy_AdmitsThatDependentTopicsAreMissing(t *testing.T) {
 	w := limitedWorkspace(t, sandboxCluster(t), "kafka")
 	letters := topicAt("dead", "${"+topicKind+".t0.name}.dead", 6, "throughput_bytes_per_second = 100000")
 
-	expectRejection(w, equalTopics("t", 1, 600<<10, weekly(6)).String()+letters, 1, "(1 changed topic counted)",
+	expectRejection(w, equalTopics("t", 1, 600<<10, weekly()).String()+letters, 1, "(1 changed topic counted)",
 		"Topics that depend on a failed or slow resource, such as this one, are not counted.")
 }
 
-// Each topic reserves 1.56 GiB of the 36 GiB. The topic of another workspace leaves room for 15.
+// The 36 GiB hold 23 partitions of 1.56 GiB, some of which another workspace takes. With a parallelism of 10, the limit
+// is crossed before the first write has ended.
 func TestRemedy_NamesNoValueOnceTheApplyHasBegun(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
@@ -186,7 +190,8 @@ func TestRemedy_NamesNoValueOnceTheApplyHasBegun(t *testing.T) {
 		got := w.MustRun(tftest.Failure, "apply", "-no-color", "-parallelism="+parallelism, "saved")
 		got.Contains(t, "Error: "+titleLimit, "Plan again to see what fits")
 		got.Omits(t, "To fit")
-		if created := strings.Count(w.MustRun(tftest.Success, "state", "list").Text, topicKind+".t["); created != int(23-otherPartitions) {
+		created := w.MustRun(tftest.Success, "state", "list").Count(topicKind + ".t[")
+		if created != int(23-otherPartitions) {
 			t.Errorf("%d topics were created", created)
 		}
 	}
@@ -198,14 +203,15 @@ func TestRemedy_OffersMeasuredAccountingIfThePlanThenFits(t *testing.T) {
 	const measured = `accounting = "measured"`
 	fake, budget := sandboxCluster(t), "capacity_bytes = 3298534883328"
 	forever := func(rate int64) string {
-		return equalTopics("t", 1, rate, weekly(6).with(topicValues{retentionMs: -1})).String()
+		return equalTopics("t", 1, rate, weekly().with(topicValues{retentionMs: -1})).String()
 	}
 	w := limitedWorkspace(t, fake, "kafka", budget)
 
 	expectRejection(w, forever(1), 0, `at most "retention.bytes" = `, measured)
 	limitedWorkspace(t, fake, "kafka", budget, measured).ExpectPlan(forever(1))
 
-	for _, tooMuch := range []string{forever(1 << 20), forever(1) + equalTopics("other", 1, 1<<20, weekly(6)).String()} {
+	large := equalTopics("large", 1, 1<<20, weekly()).String()
+	for _, tooMuch := range []string{forever(1 << 20), forever(1) + large} {
 		tftest.Result{Text: fmt.Sprint(rejections(w, tooMuch, 0))}.Omits(t, measured)
 	}
 }

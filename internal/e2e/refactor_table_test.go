@@ -94,8 +94,8 @@ func refactoringsOf(kind string) map[string]refactoring {
 	}
 	moved := func(from, to string) string { return fmt.Sprintf("moved {\n  from = %s\n  to = %s\n}\n", from, to) }
 	triggered := func(version string, createsFirst bool) string {
-		return unknownUntilApply("trigger", version) + block("a", `"t"`, fmt.Sprintf(
-			"lifecycle {\nreplace_triggered_by = [terraform_data.trigger]\ncreate_before_destroy = %t\n}", createsFirst))
+		const lifecycle = "lifecycle {\nreplace_triggered_by = [terraform_data.trigger]\ncreate_before_destroy = %t\n}"
+		return unknownUntilApply("trigger", version) + block("a", `"t"`, fmt.Sprintf(lifecycle, createsFirst))
 	}
 
 	atA, atB := kind+".a", kind+".b"
@@ -216,7 +216,8 @@ func (r refactoring) expectNoLoss(t *testing.T, c circumstance) {
 	startCluster := tieredCluster
 	settings := fmt.Sprintf("data_loss_protection = true\n  deletion_protection = %t", r.protectsTopics)
 	if c.isCautious {
-		startCluster, settings, r = emptyTieredCluster, settings+"\n  storage_quota { "+strictQuota+" }", r.withoutFlag()
+		startCluster, r = emptyTieredCluster, r.withoutFlag()
+		settings += "\n  storage_quota { " + strictQuota + " }"
 	}
 
 	fake := startCluster(t)

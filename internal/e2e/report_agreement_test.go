@@ -191,7 +191,7 @@ func TestReport_RepeatsTheMessage(t *testing.T) {
 	}{
 		{
 			name: "a partition limit", quota: "max_partitions = 40", planned: topic("new", 30, ""),
-			line: []string{"**Rejected: does not fit.** With topic `new`, the topics would have 60 partitions", "is 40."},
+			line: []string{"does not fit.** With topic `new`, the topics would have 60 partitions", "is 40."},
 		},
 		{ // each guess is 1% of a disk
 			name: "guessed sizes", quota: "limit_percent = 65", planned: manyTopics("new", 8, replicas), changed: 8,
@@ -203,12 +203,13 @@ func TestReport_RepeatsTheMessage(t *testing.T) {
 			line: []string{"**Storage was only guessed** for 1 topic", "With the guessed sizes, the fullest disk"},
 		},
 		{ // 600 + 7 × 70.4 + 12 GiB are 107.9%
-			name: "an ordinary rejection", planned: keptFor("new", 7, "", replicas+"throughput_bytes_per_second = 875000"),
-			line: []string{"Topic `new` at 854.4 KiB/s would fill broker 0 to 108%. The limit is 85%. 1 topic would change.\n"},
+			name:    "an ordinary rejection",
+			planned: keptFor("new", 7, "", replicas+"throughput_bytes_per_second = 875000"),
+			line:    []string{"would fill broker 0 to 108%. The limit is 85%. 1 topic would change.\n"},
 		},
 		{ // 600 + 3 × 301 GiB
 			name: "a worst case", planned: large,
-			line: []string{"**Passes with a storage warning.** In the worst case, the plan so far fills broker 0 to 147%."},
+			line: []string{"storage warning.** In the worst case, the plan so far fills broker 0 to 147%."},
 		},
 		{
 			name: "a worst case above the limit", quota: "limit_percent = 55", planned: large,

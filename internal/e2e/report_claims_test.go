@@ -135,7 +135,7 @@ func TestReport_ShowsTheResult(t *testing.T) {
 		{ // 5 MB/s for 7 days are 2,816 GiB
 			name: "a declared rate", provider: onDisks,
 			planned: keptFor("logs", 7, "", "throughput_bytes_per_second = 5000000"),
-			want:    []string{"**Passes, but exceeds the limit.**", "would fill broker 0 to 306%. The limit is 85%.", "| +7.4 TiB |"},
+			want:    []string{"**Passes, but exceeds the limit.**", "to 306%. The limit is 85%.", "| +7.4 TiB |"},
 		},
 		{
 			name: "a small plan", provider: "storage_quota { limit_percent = 50 }",

@@ -4,9 +4,7 @@
 package e2e_test
 
 import (
-	"encoding/base64"
 	"encoding/json"
-	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -69,7 +67,7 @@ func TestReleases_UsedConsentStaysUsed(t *testing.T) {
 	w.Plan(tftest.Failure).Contains(t, "which is used up", `"604800000 #3"`)
 }
 
-// A failed apply saves what its plan has told Delete. A later Delete must not take such a note for that of its own plan.
+// A failed apply saves what its plan has told Delete. A later Delete must not rely on such a note.
 func TestReleases_NotesForDeleteOnlyHoldForTheirPlan(t *testing.T) {
 	t.Parallel()
 	folder := glob("internal/e2e/testdata/releases/768844b")[0]
@@ -78,24 +76,24 @@ func TestReleases_NotesForDeleteOnlyHoldForTheirPlan(t *testing.T) {
 	writeExample(w, fake, readText(filepath.Join(folder, "main.tf")))
 	restoreCluster(t, w, fake, folder)
 
-	notes := map[string]map[string][]byte{
-		topicKind: {"planned_contents": []byte(`"empty"`)},
-		"kafkastorage_topic_tiered_storage": {
-			"kept_tiering": []byte(`"shop.orders"`), "shown_remote_loss": []byte(`"shop.orders"`),
-		},
+	// Only the tiered storage resources have no private state yet, and two topics only have the cluster's ID.
+	private := func(values map[string][]byte) string {
+		return `"private": ` + string(must(json.Marshal(must(json.Marshal(values)))))
 	}
-	var state map[string]any
-	must(0, json.Unmarshal([]byte(readText(filepath.Join(folder, "state.json"))), &state))
-	for _, resource := range state["resources"].([]any) {
-		resource := resource.(map[string]any)
-		instance, private := resource["instances"].([]any)[0].(map[string]any), map[string][]byte{}
-		if encoded, hasPrivate := instance["private"].(string); hasPrivate {
-			must(0, json.Unmarshal(must(base64.StdEncoding.DecodeString(encoded)), &private))
+	clusterID, orders := []byte(`"kfake"`), []byte(`"shop.orders"`)
+	state := readText(filepath.Join(folder, "state.json"))
+	for before, after := range map[string]string{
+		private(map[string][]byte{"cluster_id": clusterID}): private(
+			map[string][]byte{"cluster_id": clusterID, "planned_contents": []byte(`"empty"`)}),
+		"\"sensitive_attributes\": []\n": `"sensitive_attributes": [], ` + private(
+			map[string][]byte{"kept_tiering": orders, "shown_remote_loss": orders}),
+	} {
+		if strings.Count(state, before) != 2 {
+			t.Fatalf("the state does not have %s twice", before)
 		}
-		maps.Copy(private, notes[resource["type"].(string)])
-		instance["private"] = must(json.Marshal(private))
+		state = strings.ReplaceAll(state, before, after)
 	}
-	w.WriteFiles(map[string]string{"terraform.tfstate": string(must(json.Marshal(state)))})
+	w.WriteFiles(map[string]string{"terraform.tfstate": state})
 
 	w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	w.Destroy(tftest.Success, "-target=kafkastorage_topic_tiered_storage.orders")

@@ -144,7 +144,8 @@ func checkStorageSettings(c *Cluster, change Change) []problem.Problem {
 	if change.Before != nil { // its storage may have been chosen elsewhere
 		return []problem.Problem{problem.Warnf(ignored[0], title,
 			"If topic %q has %s storage, %s uses the settings of the instance, but the provider counts on the planned "+
-				"ones. Look up the topic's storage type in the service's console, and remove %s if it is %[2]s storage.",
+				"ones. Look up the topic's storage type in the service's console, and remove %s if it is "+
+				"%[2]s storage.",
 			change.After.Name, storage.Name, c.Platform.Title, strings.Join(ignored, ", "))}
 	}
 	return []problem.Problem{problem.Warnf(ignored[0], title,

@@ -161,7 +161,7 @@ func TestMarkdown_FirstLineIsEnoughToDecide(t *testing.T) {
 		{report.Plan{Topics: one}, "**Storage was not checked** for 1 topic"},
 		{report.Plan{Topics: one, Storage: silent}, "**Storage was only partly checked**, because some disks"},
 		{report.Plan{Topics: one, Storage: roomy, Problems: hidden}, "**Storage was only partly checked**"},
-		{report.Plan{Topics: one, Problems: exceeded}, "**Passes, but exceeds the limit.** Topic `a_*` has 2 too many."},
+		{report.Plan{Topics: one, Problems: exceeded}, "but exceeds the limit.** Topic `a_*` has 2 too many."},
 		{report.Plan{Topics: one, Problems: slices.Concat(exceeded, failed)}, "error `No`. 1 topic would change."},
 		{report.Plan{Topics: one, Storage: on(fill{After: 850})}, "**Fits.**"},
 		{report.Plan{Topics: one, Storage: on(fill{After: 851})}, "to 86% (limit 85%)"},

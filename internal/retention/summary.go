@@ -47,29 +47,30 @@ func (e engine) headline(l lifecycle) string {
 	}
 
 	ms, timed := e.Rules.RetentionMs.Bounded()
-	only, instead := "", ""
+	var instead string
 	if timed {
 		instead = " instead of " + FormatDuration(ms)
 	}
-	if timed && age < ms {
-		only = "only "
-	}
 
-	// A segment is deleted as a whole, so its last record only lives until the deletion is due.
+	// A segment is deleted as a whole, so its last record only lives until the deletion is due. On a full disk, that
+	// can be as soon as the segment has rolled.
 	bytes, _ := e.Rules.RetentionBytes.Bounded()
+	bySize := formatRange(e.timeToWrite(bytes), age)
+	byDisk := fmt.Sprintf("because %s deletes the oldest segments while its disk is %d %% full",
+		e.Cleanup.Service, e.DiskUsedPercent)
+
 	switch {
 	case reason == BySize && !timed:
-		return fmt.Sprintf("Kept for %s, until %s of newer records are written.",
-			formatRange(e.timeToWrite(bytes), age), units.FormatBytes(bytes))
+		return fmt.Sprintf("Kept for %s, until %s of newer records are written.", bySize, units.FormatBytes(bytes))
+	case reason == BySize && age < ms:
+		return fmt.Sprintf("Kept for only %s%s, because a partition keeps %s.",
+			bySize, instead, units.FormatBytes(bytes))
 	case reason == BySize:
-		return fmt.Sprintf("Kept for %s%s%s, because a partition keeps %s.",
-			only, formatRange(e.timeToWrite(bytes), age), instead, units.FormatBytes(bytes))
-	case reason == ByDisk: // a segment can be deleted as soon as it has rolled
-		if only == "" {
-			instead = ""
-		}
-		return fmt.Sprintf("Kept for at most %s%s, because %s deletes the oldest segments while its disk is %d %% full.",
-			FormatDuration(age), instead, e.Cleanup.Service, e.DiskUsedPercent)
+		return fmt.Sprintf("Kept for %s%s, because a partition keeps %s.", bySize, instead, units.FormatBytes(bytes))
+	case reason == ByDisk && age < ms:
+		return fmt.Sprintf("Kept for at most %s%s, %s.", FormatDuration(age), instead, byDisk)
+	case reason == ByDisk:
+		return fmt.Sprintf("Kept for at most %s, %s.", FormatDuration(age), byDisk)
 	case FormatDuration(age) == FormatDuration(ms):
 		return fmt.Sprintf("Kept for %s.", FormatDuration(ms))
 	}

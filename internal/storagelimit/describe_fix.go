@@ -181,7 +181,8 @@ func changesOf(b *booking) (changes []string) {
 	}
 	for _, key := range sizeSettings {
 		for _, after := range b.change.States {
-			if _, isOverride := after.Overrides[key]; !topicconfig.Equal(key, before.Settings[key], after.Settings[key]) {
+			_, isOverride := after.Overrides[key]
+			if !topicconfig.Equal(key, before.Settings[key], after.Settings[key]) {
 				add(strings.Replace(after.Settings.Explain(key, isOverride), key, cmp.Or(b.argumentFor(key), key), 1))
 			}
 		}

@@ -78,7 +78,8 @@ func (l *Ledger) Overview(outcomes map[string]Outcome, noDisks Obstacle) Overvie
 	for _, on := range l.storage {
 		// A disk that was not read is only assumed from capacity_bytes, so it is only shown if it decides.
 		fill := l.fillOf(on, moved[on])
-		if !on.isHidden && (fill.IsBudget || fill.Standing == Exceeding || fill.status != withinLimit || !o.LacksDisks) {
+		decides := fill.Standing == Exceeding || fill.status != withinLimit
+		if !on.isHidden && (fill.IsBudget || decides || !o.LacksDisks) {
 			o.Fills, o.Standing = append(o.Fills, fill), max(o.Standing, fill.Standing)
 		}
 	}

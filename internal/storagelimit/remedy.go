@@ -88,13 +88,15 @@ const (
 
 func (f fraction) of(amount int64) int64 { return amount / int64(f) }
 
+const howToCopyLess = "New replicas copy the whole log before retention shortens it. Apply the lower retention " +
+	"first, and raise replication_factor once Kafka has deleted the old segments."
+
 // gentlestRemedy tries the remedies in the order that the guide describes. It returns nil if none passes.
 func (e excess) gentlestRemedy(s search) *remedy {
 	s.acceptsWarning = true
 	one := e.singleOut(s)
 	if one.topic != nil && e.on.isStorage() && e.ledger.copiesWhatItDeletes(one.topic) {
-		return &remedy{topic: one.topic.topic.name, text: "New replicas copy the whole log before retention shortens " +
-			"it. Apply the lower retention first, and raise replication_factor once Kafka has deleted the old segments."}
+		return &remedy{topic: one.topic.topic.name, text: howToCopyLess}
 	}
 
 	if found := e.keeping(half, one); found != nil && !e.hasEqual(one.topic) {

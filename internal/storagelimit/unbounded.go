@@ -61,12 +61,13 @@ func (l *Ledger) fitsIfMeasured() bool {
 
 	measured := NewLedger(l.cluster, settings, l.measurements)
 	for name, b := range l.bookings {
-		if b.change.Topic == "" {
+		if b.change.Topic == "" { // no resource has planned the topic
 			continue
 		}
 
 		measured.Add(b.change)
-		if b = measured.bookings[name]; settings.Enforcement == Strict && (measured.isUndeclared(b) || b.known.warns()) {
+		isUncertain := measured.isUndeclared(measured.bookings[name]) || measured.bookings[name].known.warns()
+		if isUncertain && settings.Enforcement == Strict {
 			return false
 		}
 	}
