@@ -169,7 +169,7 @@ func TestTieredStorage_CountsLocalTier(t *testing.T) {
 
 	// Raising local retention and disabling tiered storage both count as growth.
 	rejected := w.ExpectError(apart("8589934592"), titleLimit)
-	suggested := regexp.MustCompile(`"local.retention.bytes" = "(\d+)"`).FindAllStringSubmatch(rejected.Flat(), -1)
+	suggested := regexp.MustCompile(`local_retention_bytes = (\d+) \(`).FindAllStringSubmatch(rejected.Flat(), -1)
 	w.Write(apart(suggested[0][1]))
 	w.Plan(tftest.Changes)
 	w.ExpectError(configured(total)+tiered(reference, "enabled = false"+allowRemoteDeletion), titleLimit)

@@ -76,7 +76,7 @@ func TestReleases_NotesForDeleteOnlyHoldForTheirPlan(t *testing.T) {
 	writeExample(w, fake, readText(filepath.Join(folder, "main.tf")))
 	restoreCluster(t, w, fake, folder)
 
-	// Only the tiered storage resources have no private state yet, and two topics only have the cluster's ID.
+	// Two topics only have the cluster's ID. The tiered storage resources have no private state, but dependencies.
 	private := func(values map[string][]byte) string {
 		return `"private": ` + string(must(json.Marshal(must(json.Marshal(values)))))
 	}
@@ -85,8 +85,8 @@ func TestReleases_NotesForDeleteOnlyHoldForTheirPlan(t *testing.T) {
 	for before, after := range map[string]string{
 		private(map[string][]byte{"cluster_id": clusterID}): private(
 			map[string][]byte{"cluster_id": clusterID, "planned_contents": []byte(`"empty"`)}),
-		"\"sensitive_attributes\": []\n": `"sensitive_attributes": [], ` + private(
-			map[string][]byte{"kept_tiering": orders, "shown_remote_loss": orders}),
+		`"dependencies"`: private(map[string][]byte{"kept_tiering": orders, "shown_remote_loss": orders}) +
+			`, "dependencies"`,
 	} {
 		if strings.Count(state, before) != 2 {
 			t.Fatalf("the state does not have %s twice", before)

@@ -15,7 +15,6 @@ import (
 	"os/signal"
 	"path/filepath"
 	"regexp"
-	"strconv"
 	"strings"
 	"syscall"
 
@@ -119,16 +118,15 @@ func copyQuickstart(root, dir, bootstrap string) error {
 }
 
 var (
-	rejectedTopic  = regexp.MustCompile(`Topic\s+"([^"]+)"\s+adds\s+the\s+most`)
 	suggestedSize  = regexp.MustCompile(`"retention\.bytes"\s+=\s+"(\d+)`)
 	configuredSize = regexp.MustCompile(`"retention\.bytes" = .*`)
 )
 
-// correct sets the rejected topic's retention.bytes to the value that the error suggests.
+// correct sets the retention.bytes of all topics to the value that the error suggests.
 func correct(file, diagnostic string, out io.Writer) error {
-	topic, suggested := rejectedTopic.FindStringSubmatch(diagnostic), suggestedSize.FindStringSubmatch(diagnostic)
-	if topic == nil || suggested == nil {
-		return errors.New("the error does not name a topic and a size that fits")
+	suggested := suggestedSize.FindStringSubmatch(diagnostic)
+	if suggested == nil {
+		return errors.New("the error does not name a size that fits")
 	}
 
 	content, err := os.ReadFile(file)
@@ -136,16 +134,9 @@ func correct(file, diagnostic string, out io.Writer) error {
 		return err
 	}
 
-	start := strings.Index(string(content), strconv.Quote(topic[1])+" = {")
-	at := configuredSize.FindIndex(content[max(0, start):])
-	if start < 0 || at == nil {
-		return fmt.Errorf("%s sets no size for %s", file, topic[1])
-	}
-
-	before, old, after := content[:start+at[0]], content[start+at[0]:start+at[1]], content[start+at[1]:]
-	corrected := fmt.Sprintf(`"retention.bytes" = %s`, suggested[1])
-	fmt.Fprintf(out, "  main.tf, %s\n  - %s\n  + %s\n\n", topic[1], old, corrected)
-	return os.WriteFile(file, fmt.Appendf(nil, "%s%s%s", before, corrected, after), 0o600)
+	corrected := `"retention.bytes" = ` + suggested[1]
+	fmt.Fprintf(out, "  main.tf, in each topic\n  - %s\n  + %s\n\n", configuredSize.Find(content), corrected)
+	return os.WriteFile(file, configuredSize.ReplaceAllLiteral(content, []byte(corrected)), 0o600)
 }
 
 var (

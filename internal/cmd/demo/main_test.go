@@ -21,7 +21,7 @@ func TestDemo(t *testing.T) {
 
 	rest := out.String()
 	for _, want := range []string{
-		"Error: Storage limit", "adds the most", "3 changed topics counted", "1,843 GiB",
+		"Error: Storage limit", "on the 3 new topics", "3 changed topics counted", "1,843 GiB",
 		"\n  + \"retention.bytes\" = ",
 		"Plan: 3 to add, 0 to change, 0 to destroy.", "**Fits.** 3 topics change,",
 		"from 86% to 90% (limit 90%)",
