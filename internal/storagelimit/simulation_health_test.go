@@ -50,7 +50,7 @@ func TestSimulation_ProblemsStayEmptyOnASteadyFleet(t *testing.T) {
 }
 
 // Something makes one topic of a cluster grow, and all rates then stay as they are. A cluster counts if a disk really
-// exceeds its limit within four months, or is said to. The percentages are those of 5,000 clusters, and a sample may
+// exceeds its limit within four months, or is said to. The percentages are rounded from 5,000 clusters. A sample may
 // miss them by its [samplingError].
 func TestSimulation_HoursLeftMatchWhatHappens(t *testing.T) {
 	testenv.SkipShort(t)
@@ -61,9 +61,9 @@ func TestSimulation_HoursLeftMatchWhatHappens(t *testing.T) {
 		right, late float64 // percentages
 	}{
 		"steady traffic":               {clusterPatterns{even, even}, 98, 2},
-		"the other topics have cycles": {clusterPatterns{even, cyclic}, 85, 14},
+		"the other topics have cycles": {clusterPatterns{even, cyclic}, 85, 13},
 		// The first days of a topic do not show its cycle, and the forecast has no peaks within a day.
-		"all topics have cycles": {clusterPatterns{cyclic, cyclic}, 68, 25},
+		"all topics have cycles": {clusterPatterns{cyclic, cyclic}, 68, 24},
 	} {
 		clusters := casesOr(t, 200)
 		right, early, late := judgeHoursLeft(t, clusters, test.patterns)
