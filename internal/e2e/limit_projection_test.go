@@ -89,7 +89,7 @@ func TestPartitionLimits_SumOverThePlan(t *testing.T) {
 	w := tftest.WithProvider(t,
 		providerBlock(fake.Bootstrap(), "platform = \"event_streams\"\nstorage_quota { max_partitions = 10 }"))
 
-	w.ExpectError(topic("a", 6, "")+topic("b", 6, ""), title, "12 partitions", "partitions = 4")
+	w.ExpectError(topic("a", 6, "")+topic("b", 6, ""), title, "12 partitions", "partitions = 5 on the 2 new")
 	w.Converge(topic("a", 6, "") + topic("b", 4, ""))
 
 	w.Header = plainKafka(fake)

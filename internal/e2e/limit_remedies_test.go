@@ -142,8 +142,8 @@ func TestRemedy_NamesWhatThePlanFreesBeforeTheFix(t *testing.T) {
 	named := func(name string, gibibytes int64) string { return topicAt("t", name, 3, keepsBytes(gibibytes<<30)) }
 	w.ApplyConfig(named("old", 52))
 
-	expectRejection(w, named("new", 52), 1, `This plan also deletes topic "old". Apply that first, because it `+
-		"frees no room within the same plan. To fit, set")
+	expectRejection(w, named("new", 52), 1, `This plan also deletes topic "old". Apply that first: in this `+
+		"plan, it frees no room. To fit, set")
 	expectRejection(w, named("old", 5)+topic("new", 3, keepsBytes(52<<30)), 2, `This plan also shrinks topic "old".`)
 	got := expectRejection(w, named("old", 52)+topic("new", 3, keepsBytes(52<<30)), 1)
 	tftest.Result{Text: got.Detail}.Omits(t, "deletes", "shrinks")

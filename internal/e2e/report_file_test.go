@@ -219,8 +219,8 @@ output "fits" { value = local.all.headroom_bytes <= local.all.limit_bytes }`)
 	got := w.Plan(tftest.Changes)
 	got.Contains(t, "fits = true")
 	for _, report := range []tftest.Result{file.take(), readReport(got.Text)} {
-		report.Contains(t, "**Storage was not checked** for 1 topic", "See the warnings below.",
-			"| `t` | new | not checked: no rate and no size limit |", "% | unknown | 85% |",
+		report.Contains(t, "**Storage was only guessed** for 1 topic", "See the warnings below.",
+			" MiB (a guess) |", "% | unknown | 85% |",
 			"The disks of broker 1 are not checked", "cannot describe 1 topic", "Warning: "+titleUnresponsive)
 	}
 }

@@ -130,7 +130,7 @@ func (e excess) describeFreeing() string {
 	if changes == nil {
 		return ""
 	}
-	return fmt.Sprintf("This plan also %s. Apply that first, because it frees no room within the same plan.\n",
+	return fmt.Sprintf("This plan also %s. Apply that first: in this plan, it frees no room.\n",
 		strings.Join(changes, ", and "))
 }
 
