@@ -123,14 +123,17 @@ func followSuggestions(w *tftest.Workspace, wanted sizedTopic) (edits []sizedTop
 	return edits
 }
 
+// At yesterday's rate, the topic has no room for any longer retention, so strict enforcement only leaves an undo.
 func TestSuggestions_PassUnderStrictEnforcement(t *testing.T) {
 	t.Parallel()
 	w := limitedWorkspace(t, busyCluster(t, 309), "kafka", `enforcement = "strict"`)
-	longer := sizedTopic{name: "logs", partitions: 12, rate: "null", config: map[string]string{}}.
-		with("retention.ms", 2592000000)
+	logs := sizedTopic{name: "logs", partitions: 12, rate: "null", config: map[string]string{}}
 
-	w.ExpectError(longer.String(), titleLimit)
-	followSuggestions(w, longer)
+	w.ExpectError(logs.with("retention.ms", 30*dayMs).String(), titleLimit, "Undo that")
+	w.ExpectError(logs.with("retention.ms", 8*dayMs).String(), titleMayRunOut)
+
+	w.Write(logs.with("retention.ms", 7*dayMs).String())
+	w.Plan(tftest.Changes)
 }
 
 func TestSuggestions_UseMostOfALittleRoom(t *testing.T) {
