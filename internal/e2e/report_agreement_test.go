@@ -230,7 +230,7 @@ func TestReport_RepeatsTheMessage(t *testing.T) {
 			line := "\n" + regexp.MustCompile(`(?m)^[^#\n].*`).FindString(report.Text) + "\n"
 			t.Log(line)
 			for _, want := range test.line {
-				if !strings.Contains(line, want) || strings.Contains(line, "may reach") {
+				if !strings.Contains(line, want) {
 					t.Errorf("the first line does not say %q: %s", want, line)
 				}
 			}

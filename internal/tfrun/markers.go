@@ -39,7 +39,7 @@ const (
 //
 // When Terraform applies a create_before_destroy replacement, it first plans the new resource again, in a new process
 // and without the prior or private state. That request equals the plan of a new resource that would overwrite someone
-// else's password. One must pass and the other must fail, so the plan leaves an empty file for each object in
+// else's password. One must pass and the other must fail, so the plan leaves a file for each object in
 // Terraform's data directory. If the file is lost, the replacement fails and nothing is overwritten.
 //
 // A provider cannot identify a plan. A marker therefore names the cluster, the state and the kind of change, so that a
