@@ -191,7 +191,15 @@ func (c *check) suggest(key, bound string, n int64) string {
 	if !c.accepts(key, n) {
 		return ""
 	}
-	return " Set " + key + " to " + bound + formatValue(key, n) + "."
+
+	sentence := " Set " + key + " to " + bound + formatValue(key, n)
+	for _, d := range dimensions {
+		local, ok := c.number(d.local)
+		if key == d.total && ok && local != SameAsTotal && c.isCopyDisabled() { // see checkCopyDisabled
+			sentence += ", and " + d.local + " to -2"
+		}
+	}
+	return sentence + "."
 }
 
 // allows reports whether a topic on this service may have a setting.

@@ -389,7 +389,10 @@ func TestCheck_LocalRetentionMatchesKafka(t *testing.T) {
 	})
 }
 
-var suggestion = regexp.MustCompile(`Set [a-z.]+ to (?:at least |at most )?(-?[a-z0-9]+)`)
+var (
+	suggestion    = regexp.MustCompile(`Set [a-z.]+ to (?:at least |at most )?(-?[a-z0-9]+)`)
+	secondSetting = regexp.MustCompile(`, and ([a-z.]+) to -2\.`)
+)
 
 // boundaryValues has values on both sides of each rule's boundary.
 var boundaryValues = map[string]string{
@@ -406,6 +409,22 @@ var boundaryValues = map[string]string{
 	"remote.copy.lag.ms":             "-1 0 1 999 1000",
 	"remote.copy.lag.bytes":          "-1 0 1 999 1000",
 	"rate":                           "1 1000 1048576 9223372036854775807",
+}
+
+// If copying is disabled, Kafka rejects a local retention that differs from the total.
+func TestCheck_SuggestedRetentionKeepsLocalRetentionValid(t *testing.T) {
+	t.Parallel()
+	for change, want := range map[string]string{
+		"msk stopped retention.ms=86400000 local.retention.ms=86400000": "(3 days), and local.retention.ms to -2.",
+		"msk stopped retention.ms=86400000":                             "(3 days).",
+		"msk retention.ms=86400000 local.retention.ms=3600000":          "(3 days).",
+	} {
+		problems := cluster("msk").Check(parseChange(change))
+		want = "Set retention.ms to at least 259200000 " + want
+		if len(problems) == 0 || !strings.HasSuffix(problems[0].Detail, want) {
+			t.Errorf("%s: %+v, want %q", change, problems, want)
+		}
+	}
 }
 
 // A suggested value must fix its problem without causing a new error.
@@ -436,7 +455,12 @@ func TestCheck_SuggestedValuesAreValid(t *testing.T) {
 				continue
 			}
 
-			for _, q := range capabilities.Check(parseChange(change + " " + p.At + "=" + suggested[1])) {
+			followed := change + " " + p.At + "=" + suggested[1]
+			if second := secondSetting.FindStringSubmatch(p.Detail); second != nil {
+				followed += " " + second[1] + "=-2"
+			}
+
+			for _, q := range capabilities.Check(parseChange(followed)) {
 				same := func(old problem.Problem) bool { return old.Title == q.Title && old.At == q.At }
 				if same(p) || q.Severity == problem.Error && !slices.ContainsFunc(problems, same) {
 					t.Fatalf("%s\n%+v\nwith the suggested value: %+v", change, p, q)
