@@ -149,12 +149,12 @@ func TestOf_LocalRetentionNeverReservesMore(t *testing.T) {
 		in.Settings[topicconfig.CleanupPolicy] = "delete"
 		rule := rapid.SampledFrom(rules).Draw(t, "rule")
 		untiered, err := rule.Of(in)
-		if err != nil || untiered.Unbounded {
-			t.Fatalf("%+v, %v", untiered, err)
+		if err != nil {
+			t.Fatal(err)
 		}
 
 		same, err := rule.Of(tier(in, "-2"))
-		if err != nil || same.ReservedBytes != untiered.ReservedBytes ||
+		if err != nil || same.Amount() != untiered.Amount() ||
 			same.PerPartitionBytes != untiered.PerPartitionBytes || same.Tiered != rule.CountsLocalTier {
 			t.Fatalf("%+v, %v; untiered %+v", same, err, untiered)
 		}
@@ -162,9 +162,13 @@ func TestOf_LocalRetentionNeverReservesMore(t *testing.T) {
 		total, _ := in.Settings.Integer(topicconfig.RetentionBytes)
 		local := rapid.Int64Range(0, total).Draw(t, "local")
 		less, err := rule.Of(tier(in, strconv.FormatInt(local, 10)))
-		if err != nil || less.ReservedBytes > untiered.ReservedBytes ||
-			rule.CountsLocalTier && less.RetentionBytes != local {
-			t.Fatalf("local %d: %+v, %v; untiered %+v", local, less, err, untiered)
+		if err != nil || !less.Unbounded && rule.CountsLocalTier && less.RetentionBytes != local {
+			t.Fatalf("local %d: %+v, %v", local, less, err)
+		}
+
+		// The indexes of tiny segments can exceed 2^63-1 bytes, which counts as unbounded.
+		if !untiered.Unbounded && (less.Unbounded || less.ReservedBytes > untiered.ReservedBytes) {
+			t.Fatalf("local %d: %+v; untiered %+v", local, less, untiered)
 		}
 	})
 }
