@@ -26,15 +26,40 @@ type sizedTopic struct {
 	partitions int
 	rate       string
 	config     map[string]string
-	// dependency is an address or "", and neighbors counts the other topics that the plan changes.
+	// dependency is an address or "". The plan also adds as many topics like neighbor as neighbors says.
 	dependency string
+	neighbor   *sizedTopic
 	neighbors  int
 }
 
 func (s sizedTopic) String() string {
-	return topicAt("t", s.name, s.partitions,
-		fmt.Sprintf("throughput_bytes_per_second = %s\n  config = %s\n  depends_on = [%s]",
-			s.rate, must(json.Marshal(s.config)), s.dependency))
+	text := topicAt("t", s.name, s.partitions, s.arguments())
+	if s.neighbors > 0 {
+		text += manyTopics(s.neighbor.name, s.neighbors, s.neighbor.arguments())
+	}
+	return text
+}
+
+func (s sizedTopic) arguments() string {
+	return fmt.Sprintf("throughput_bytes_per_second = %s\n  config = %s\n  depends_on = [%s]",
+		s.rate, must(json.Marshal(s.config)), s.dependency)
+}
+
+// following returns the topics after the edits of one suggestion, with each value passed through adjust.
+func (s sizedTopic) following(suggestion string, adjust func(int64) int64) sizedTopic {
+	for clause := range strings.SplitSeq(suggestion, ", and ") {
+		namesNeighbors := s.neighbors > 0 && strings.Contains(clause, `"`+s.neighbor.name)
+		for _, setting := range suggestedSetting.FindAllStringSubmatch(clause, -1) {
+			key, value := setting[1], adjust(must(strconv.ParseInt(setting[2], 10, 64)))
+			if namesNeighbors {
+				s.neighbor = new(s.neighbor.with(key, value))
+			}
+			if !namesNeighbors || strings.Contains(clause, strconv.Quote(s.name)) {
+				s = s.with(key, value)
+			}
+		}
+	}
+	return s
 }
 
 func (s sizedTopic) with(key string, value int64) sizedTopic {
@@ -100,11 +125,8 @@ func followSuggestions(w *tftest.Workspace, wanted sizedTopic) (edits []sizedTop
 	t.Logf("%s%s%s", w.Header, wanted, sentence[0])
 
 	for option := range strings.SplitSeq(sentence[1], ", or ") {
-		followed, doubled := wanted, wanted
-		for _, setting := range suggestedSetting.FindAllStringSubmatch(option, -1) {
-			key, value := setting[1], must(strconv.ParseInt(setting[2], 10, 64))
-			followed, doubled = followed.with(key, value), doubled.with(key, 2*value+1)
-		}
+		followed := wanted.following(option, func(value int64) int64 { return value })
+		doubled := wanted.following(option, func(value int64) int64 { return 2*value + 1 })
 
 		edits = append(edits, followed)
 		result := plan(followed)
@@ -181,18 +203,18 @@ func TestSuggestions_WorkWhenFollowed(t *testing.T) {
 // addNeighbors puts up to 39 small topics into a workspace, some of which are applied and stay unchanged. The changed
 // topics depend on those, so a message that has counted all changed topics has counted everything.
 func addNeighbors(w *tftest.Workspace, random *rand.Rand, platform string, wanted sizedTopic) sizedTopic {
-	body := "throughput_bytes_per_second = 3000\n"
+	small := sizedTopic{name: "added", rate: "3000", config: map[string]string{}}
 	if platform != "apsaramq" {
-		body += keepsBytes(2 << 30)
+		small = small.with("retention.bytes", 2<<30)
 	}
 
-	w.Header += manyTopics("unchanged", 1+random.IntN(10), body)
+	w.Header += manyTopics("unchanged", 1+random.IntN(10), small.arguments())
 	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "off"
 	w.ApplyConfig("")
 	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
 
-	wanted.dependency, wanted.neighbors = topicKind+".unchanged", 10+random.IntN(20)
-	w.Header += manyTopics("added", wanted.neighbors, body+"\n  depends_on = ["+wanted.dependency+"]")
+	small.dependency = topicKind + ".unchanged"
+	wanted.dependency, wanted.neighbor, wanted.neighbors = small.dependency, &small, 10+random.IntN(20)
 	return wanted
 }
 
