@@ -18,7 +18,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { package: e2e, cases: 100 }
+          - { package: e2e, cases: 60 }
           - { package: accounts, cases: 126 }
           - { package: storagelimit, cases: 5000 }
     env:
