@@ -19,7 +19,6 @@ import (
 // The broker is directly reachable, so these plans would pass if the provider bypassed the proxy.
 func TestConnection_ProxyFailureNeverFallsBackToDirect(t *testing.T) {
 	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Brokers: 1})
 	proxy := kafkatest.StartProxy(t, kafkatest.ProxyOptions{Username: "tunnel", Password: proxyPassword})
 	webServer := kafkatest.Serve(t, func(conn net.Conn) { _, _ = io.WriteString(conn, "HTTP/1.1 400 Bad Request\r\n") })
 	const credentials = "tunnel:" + proxyPassword
@@ -34,6 +33,7 @@ func TestConnection_ProxyFailureNeverFallsBackToDirect(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
+			fake := kafkatest.StartFake(t, kafkatest.FakeOptions{Brokers: 1})
 			block := fmt.Sprintf("request_timeout = \"5s\"\nproxy_url = %q", tt.url)
 			w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), block))
 			w.Env["TF_LOG"], w.Env["TF_LOG_PATH"] = "TRACE", filepath.Join(w.Dir, "log")
