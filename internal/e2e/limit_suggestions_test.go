@@ -26,7 +26,7 @@ type sizedTopic struct {
 	partitions int
 	rate       string
 	config     map[string]string
-	// dependency is an address or "". The plan also adds as many topics like neighbor as neighbors says.
+	// dependency is an address or "". neighbors counts the other topics that the plan adds, which all equal neighbor.
 	dependency string
 	neighbor   *sizedTopic
 	neighbors  int

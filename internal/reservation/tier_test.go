@@ -148,9 +148,13 @@ func TestOf_LocalRetentionNeverReservesMore(t *testing.T) {
 		in := genTopic(t)
 		in.Settings[topicconfig.CleanupPolicy] = "delete"
 		rule := rapid.SampledFrom(rules).Draw(t, "rule")
+		total, _ := in.Settings.Integer(topicconfig.RetentionBytes)
+		segment, _ := in.Settings.Integer(topicconfig.SegmentBytes)
+
+		// Only the indexes of very many segments can exceed 2^63-1 bytes, which counts as unbounded.
 		untiered, err := rule.Of(in)
-		if err != nil {
-			t.Fatal(err)
+		if err != nil || untiered.Unbounded && total/segment < 1<<15 {
+			t.Fatalf("%+v, %v", untiered, err)
 		}
 
 		same, err := rule.Of(tier(in, "-2"))
@@ -159,14 +163,12 @@ func TestOf_LocalRetentionNeverReservesMore(t *testing.T) {
 			t.Fatalf("%+v, %v; untiered %+v", same, err, untiered)
 		}
 
-		total, _ := in.Settings.Integer(topicconfig.RetentionBytes)
 		local := rapid.Int64Range(0, total).Draw(t, "local")
 		less, err := rule.Of(tier(in, strconv.FormatInt(local, 10)))
 		if err != nil || !less.Unbounded && rule.CountsLocalTier && less.RetentionBytes != local {
 			t.Fatalf("local %d: %+v, %v", local, less, err)
 		}
 
-		// The indexes of tiny segments can exceed 2^63-1 bytes, which counts as unbounded.
 		if !untiered.Unbounded && (less.Unbounded || less.ReservedBytes > untiered.ReservedBytes) {
 			t.Fatalf("local %d: %+v; untiered %+v", local, less, untiered)
 		}
