@@ -94,6 +94,7 @@ func TestFunctions_ErrorsNameTheAttribute(t *testing.T) {
 		one + `"a" = { "b" = 1 } } }, {})`:                                   `config["a"]`,
 		one + `"retention.byte" = 1 } }, {})`:                                `use "retention.bytes"`,
 		`reserved_bytes({}, { defaults = { "num.partition" = 1 } })`:         `use "num.partitions"`,
+
 		`segment_count(1, 0)`:      `"segment_bytes"`,
 		`parse_bytes("10GB")`:      "GiB",
 		`format_bytes(1, "short")`: `"short"`,
