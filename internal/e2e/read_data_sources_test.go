@@ -271,15 +271,3 @@ func TestDataSources_AccessNamesBothArguments(t *testing.T) {
 		w.ExpectError("data \"kafkastorage_access\" \"t\" {\n"+arguments+"\n}\n", "", "[topic,group]")
 	}
 }
-
-func TestDataSources_PlannedTopicCannotLosePartitions(t *testing.T) {
-	t.Parallel()
-	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
-	fake.CreateTopic(t, "t", 3, nil)
-	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
-
-	w.ExpectError(dataBlock("planned_topics = { t = { partitions = 2 } }"), "Invalid planned topic", "3 or more")
-
-	w.Write(dataBlock("planned_topics = { t = { partitions = 3 } }"))
-	w.Plan(tftest.NoChanges)
-}

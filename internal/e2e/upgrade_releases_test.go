@@ -5,6 +5,7 @@ package e2e_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -100,6 +101,57 @@ func TestReleases_NotesForDeleteOnlyHoldForTheirPlan(t *testing.T) {
 	if enabled := fake.Overrides("shop.orders")[enableKey]; enabled != "false" {
 		t.Errorf("%s is %q after the destroy", enableKey, enabled)
 	}
+}
+
+// As in the manual, one value feeds the topic and the data source. It can have fewer partitions than the topic.
+func TestReleases_PlannedTopicMayHaveFewerPartitions(t *testing.T) {
+	t.Parallel()
+	sharing := func(partitions int, lifecycle string) string {
+		return fmt.Sprintf(`
+locals {
+  topics = { t = { partitions = %d } }
+}
+resource "kafkastorage_topic" "t" {
+  name       = "t"
+  partitions = local.topics.t.partitions
+  %s
+}
+output "saving" {
+  value = data.kafkastorage_reserved_storage.all.live_bytes - data.kafkastorage_reserved_storage.all.final_bytes
+}
+`, partitions, lifecycle) + dataBlock("planned_topics = local.topics")
+	}
+	start := func(t *testing.T, configuration string) (*kafkatest.Fake, *tftest.Workspace) {
+		fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
+		fake.CreateTopic(t, "t", 6, nil)
+		w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
+		w.Write(sharing(6, ""))
+		importTopic(w, "t")
+		w.Apply(tftest.Success)
+		w.Write(configuration)
+		return fake, w
+	}
+
+	t.Run("partitions were added by hand", func(t *testing.T) {
+		t.Parallel()
+		_, w := start(t, sharing(3, "lifecycle { ignore_changes = [partitions] }"))
+
+		w.Plan(tftest.NoChanges).Omits(t, "Warning")
+		w.Apply(tftest.Success, "-refresh-only").Omits(t, "Warning")
+		w.Destroy(tftest.Success).Omits(t, "Warning")
+	})
+
+	t.Run("the topic is tainted", func(t *testing.T) {
+		t.Parallel()
+		fake, w := start(t, sharing(3, ""))
+		w.Taint(topicT)
+
+		w.Plan(tftest.Changes, "-out=saved").Omits(t, "Warning", "Changes to Outputs")
+		w.ExpectSavedPlanToApply()
+		if got := fake.Partitions("t"); got != 3 {
+			t.Errorf("the topic has %d partitions", got)
+		}
+	})
 }
 
 // releasedAttributes are the state attributes from which topics are restored.

@@ -249,6 +249,11 @@ func (m *plannedTopicModel) change(c *clusterInfo, name string, used []string) (
 	if _, exists := c.Topics[name]; exists {
 		before = c.ExistingTopic(name, func(key string) bool { return managesAfterAdoption(key, topic.Settings) })
 		before.BytesPerSecond = topic.BytesPerSecond // there is no prior rate to compare with
+
+		// Kafka cannot remove partitions, and nothing tells whether the resource ignores its number or is replaced.
+		if topic.Partitions > 0 {
+			topic.Partitions = max(topic.Partitions, before.Partitions)
+		}
 	}
 
 	change := c.Diff(before, c.Complete(before, topic))
@@ -256,10 +261,6 @@ func (m *plannedTopicModel) change(c *clusterInfo, name string, used []string) (
 		return change, errors.New(
 			"set partitions and replication_factor, because the cluster's defaults cannot be read",
 		)
-	}
-	if before != nil && change.After.Partitions < before.Partitions {
-		return change, fmt.Errorf("it has %d partitions, which Kafka cannot remove; set partitions to %[1]d or more, "+
-			"or omit it", before.Partitions)
 	}
 	if change.CheckAddedPartitions() != nil {
 		return change, fmt.Errorf("one change can add at most %d partitions", plan.MaxAddedPartitions)

@@ -82,8 +82,8 @@ func (d *reservedStorageDataSource) Schema(
 		Attributes: map[string]schema.Attribute{
 			"planned_topics": schema.MapNestedAttribute{
 				MarkdownDescription: "The planned topics, keyed by name. They are counted like `kafkastorage_topic` " +
-					"resources, so pass the same local value to both. A topic cannot lose partitions. Additional " +
-					"attributes are ignored.",
+					"resources, so pass the same local value to both. A topic counts with at least its current " +
+					"partitions. Additional attributes are ignored.",
 				Optional: true,
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
 					"partitions": schema.Int64Attribute{
