@@ -64,7 +64,7 @@ func (b Bounds) RetainsMoreThan(before Bounds) bool {
 	keepsLonger := b.RetentionMs.Exceeds(before.RetentionMs) &&
 		retention.AtMost(retention.HorizonMs).Exceeds(before.RetentionMs)
 	stopsCompacting := before.Compacts && !b.Compacts
-	stopsDeleting := b.CompactsOnly && !before.CompactsOnly
+	stopsDeleting := b.CompactsOnly && !before.CompactsOnly && (before.Expires() || before.HasSizeLimit())
 	return keepsLonger || stopsCompacting || stopsDeleting || b.MaxSize().Exceeds(before.MaxSize())
 }
 

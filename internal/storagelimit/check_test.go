@@ -80,6 +80,12 @@ func scenarios() []scenario {
 	add("growth inside a reservation over the limit", small().with("a", sized(3, 1, 900), 10*mib, 3*day), reserved,
 		rejected, "", change("a", topic(3, 1, 500*day, 900*mib), 0))
 
+	compacting := func(ms, bytes int64) *fixture { return small().with("a", topic(3, 1, ms, bytes), mib, 3*day) }
+	compact := change("a", topic(3, 1, unlimited, unlimited, "cleanup.policy=compact"), 0)
+	add("compaction replaces a retention", compacting(7*day, unlimited), measured, unknown, "keys", compact)
+	add("compaction replaces a size limit", compacting(unlimited, 9*mib), measured, unknown, "keys", compact)
+	add("compaction replaces nothing", compacting(unlimited, unlimited), measured, passes, "", compact)
+
 	hourly := func(bytes int64) plan.State {
 		return topic(3, 1, 90*day, bytes, "segment.bytes=1073741824", "segment.ms=3600000")
 	}
