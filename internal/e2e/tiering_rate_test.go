@@ -4,6 +4,7 @@
 package e2e_test
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -109,4 +110,65 @@ func TestTieredStorage_ApplyChecksUnknownValuesWithTheRate(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTieredStorage_RejectedPlanLendsItsRateToNoApply(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	w := startWithoutRecords(t, strictQuota, topicWithRate("10000")+tiered(reference, oneDayLocally))
+	edited := tiered(reference, twoDaysLocally)
+	w.Write(topicWithRate("10000") + edited)
+	w.Plan(tftest.Changes, "-out=saved")
+
+	// Without strict enforcement, the rate alone is no error, so Terraform also plans the tiered storage.
+	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "error"
+	w.ExpectError(topicWithRate("10000000")+edited, titleLimit)
+	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
+
+	w.Write(topicWithRate("10000") + edited)
+	w.ExpectSavedPlanToApply()
+}
+
+// timestamp() is unknown in every plan, so only the apply can check. 3 MB/s are 1.4 TiB in six days.
+func TestTieredStorage_ApplyKnowsTheRateAfterAPlanWithoutCluster(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	const sixDays, topicLast = "local_retention_ms = 518400000", "\ndepends_on = [" + tieredT + "]"
+
+	for name, test := range map[string]struct{ topic, name, want string }{
+		"too much":             {topicWithRate("3000000"), reference, "Error: " + titleLimit},
+		"too much, topic last": {topicWithRate("3000000" + topicLast), `"t"`, "Error: " + titleLimit},
+		"little":               {topicWithRate("1000"), reference, "Apply complete"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			fake := pairCluster(t, 100, false)
+			w := limitedWorkspace(t, fake, "kafka", `enforcement = "off"`)
+			w.ApplyConfig(test.topic + tiered(test.name, oneDayLocally))
+
+			w.Header = providerBlock(fake.Bootstrap(), "client_id = \"ci-${timestamp()}\"\n  storage_quota {}")
+			w.Write(test.topic + tiered(test.name, sixDays))
+			w.Plan(tftest.Changes, "-out=saved").Contains(t, "Warning: "+titleDeferred)
+
+			got := applySaved(w)
+			got.Contains(t, test.want)
+			if isChanged := fake.Overrides("t")[localKey] != "86400000"; isChanged != (got.Code == tftest.Success) {
+				t.Errorf("the topic has %v:\n%s", fake.Overrides("t"), got.Text)
+			}
+		})
+	}
+}
+
+// Another topic leaves about 15 GiB of the budget. At its declared rate, the topic already counts with more than the
+// 27 GiB that its first size limit reserves, so that limit adds nothing.
+func TestTieredStorage_ApplyCountsAFirstSizeLimitLikeItsPlan(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	own := topic("t", 3, "replication_factor = 3\nthroughput_bytes_per_second = 200000")
+	quota := fmt.Sprintf("%s\nlimit_percent = 100\ncapacity_bytes = %d", strictQuota, int64(330<<30))
+	w := startWithoutRecords(t, quota, own+tiered(reference, oneDayLocally))
+
+	w.Write(own + tiered(reference, twoDaysLocally+"\nlocal_retention_bytes = 2147483648"))
+	w.Plan(tftest.Changes, "-out=saved").Omits(t, "Warning")
+	w.ExpectSavedPlanToApply().Omits(t, "Warning")
 }

@@ -167,7 +167,7 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 		s.changes.RecordTopic(ctx, "changed the tiered settings of", name)
 	}
 	handover.isComplete = true
-	s.markers.RemoveKind(tfrun.Declared, name)
+	s.unmarkRate(name)
 
 	config.ID = config.Topic
 	if config.ReservedBytes.IsUnknown() || config.RemoteReservedBytes.IsUnknown() {

@@ -69,9 +69,14 @@ func (r *tieredStorageResource) ModifyPlan(
 	}
 
 	p.planCreateOrUpdate(ctx)
-	if !resp.Plan.Raw.Equal(req.State.Raw) {
-		s.reportResult(ctx, p.cluster, p.result)
+	if resp.Plan.Raw.Equal(req.State.Raw) {
+		return
 	}
+
+	if !resp.Diagnostics.HasError() {
+		s.markRate(after)
+	}
+	s.reportResult(ctx, p.cluster, p.result)
 }
 
 // tieredStoragePlanner handles one ModifyPlan call.
@@ -150,7 +155,6 @@ func (p *tieredStoragePlanner) planCreateOrUpdate(ctx context.Context) {
 		// If the topic is replaced, these stay unknown, which makes Terraform apply the settings again.
 		p.config.ReservedBytes, p.config.RemoteReservedBytes = types.Int64Unknown(), types.Int64Unknown()
 		p.planChange(ctx, both.topic, tiers)
-		p.markRate()
 	}
 	p.resp.Diagnostics.Append(p.resp.Plan.Set(ctx, p.config)...)
 }

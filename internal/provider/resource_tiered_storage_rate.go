@@ -24,38 +24,42 @@ func (p *tieredStoragePlanner) checkStorage(
 	ctx context.Context, topic *plan.Change, tiers plan.TieredStorageChange,
 ) bool {
 	s, name := p.session, p.config.topic()
-	rate, isTopicPlanned := s.declaredRate(name)
+	both := s.planned.of(name)
 
-	problems := s.limiter.checkTieredStorage(ctx, p.cluster, name, topic, tiers, rate)
+	problems := s.limiter.checkTieredStorage(ctx, p.cluster, name, topic, tiers, s.declaredRate(name, both))
 	for i, found := range problems {
 		isAboutTopic := found.Severity == problem.Error && found.Kind != problem.LimitExceeded
-		if isAboutTopic && !isTopicPlanned && s.limiter.lacksRate(name) {
+		if isAboutTopic && both.declaredRate == nil && s.limiter.lacksRate(name) {
 			problems[i].Detail += howToShowRate
 		}
 	}
 	return p.report(problems)
 }
 
-// declaredRate returns the rate of a topic's own resource, or 0, and whether this process has planned that resource.
-func (s *session) declaredRate(topic string) (bytesPerSecond int64, isPlanned bool) {
-	switch rate := s.planned.of(topic).declaredRate; {
-	case rate != nil:
-		return *rate, true
+// declaredRate returns the rate of a topic's own resource, or 0.
+func (s *session) declaredRate(topic string, both planned) int64 {
+	switch {
+	case both.declaredRate != nil:
+		return *both.declaredRate
 	case s.phase.IsPlanning(): // a marker would be that of another plan
-		return 0, false
+		return 0
 	}
-	return s.markers.Number(tfrun.Declared, topic), false
+	return s.markers.Number(tfrun.Declared, topic)
 }
 
-// markRate tells the apply which rate the plan has seen. It is called after the check, because without a reference the
-// topic can be planned during that.
-func (p *tieredStoragePlanner) markRate() {
-	s, name := p.session, p.config.topic()
-	rate, _ := s.declaredRate(name)
-	if rate == 0 || creates(s.planned.of(name).topic) {
-		s.markers.RemoveKind(tfrun.Declared, name)
-		return
-	}
+// markRate tells the apply which rate the plan has seen. It is called once a change has passed: a rejected plan must
+// not disturb the apply of a saved one, and without a reference the topic can be planned during the check.
+func (s *session) markRate(topic string) {
+	s.planned.update(topic, func(both *planned) { // the lock orders the calls of the topic's two resources
+		rate := s.declaredRate(topic, *both)
+		if creates(both.topic) {
+			rate = 0
+		}
+		_ = s.markers.SetNumber(tfrun.Declared, topic, rate) // few applies need it, and their error names the directory
+	})
+}
 
-	_ = s.markers.SetNumber(tfrun.Declared, name, rate) // few applies need it, and their error names the directory
+// unmarkRate removes the marker of a change that has been applied.
+func (s *session) unmarkRate(topic string) {
+	_ = s.markers.SetNumber(tfrun.Declared, topic, 0) // only writing can fail
 }

@@ -227,10 +227,15 @@ func (p *topicPlanner) planWithoutCluster(ctx context.Context) {
 		}
 		p.resp.Diagnostics.Append(p.config.encode(ctx, &p.resp.Plan.Raw)...)
 	}
-	if p.state == nil {
-		p.session.planned.update(p.config.name(), func(both *planned) {
+
+	both := p.session.planned.update(p.config.name(), func(both *planned) {
+		both.declaredRate = new(p.config.Throughput.ValueInt64())
+		if p.state == nil {
 			both.topic = &plan.Change{After: p.config.topic()}
-		})
+		}
+	})
+	if both.hasTieredResource { // it was planned first, and has not seen the rate
+		p.session.markRate(p.config.name())
 	}
 
 	hasChanges := !p.resp.Plan.Raw.Equal(p.req.State.Raw)

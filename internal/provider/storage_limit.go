@@ -85,7 +85,10 @@ func (l *storageLimiter) checkTieredStorage(
 	ctx context.Context, c *clusterInfo, name string, topic *plan.Change, tiers plan.TieredStorageChange, rate int64,
 ) []problem.Problem {
 	_, states := c.States(name, topic, &tiers)
-	planned := storagelimit.Proposal{Topic: name, States: states, DeclaredRate: rate, HasTierResource: true}
+	planned := storagelimit.Proposal{
+		Topic: name, States: states, DeclaredRate: rate, HasTierResource: true,
+		KeepsSettings: topic == nil && rate > 0, // an apply does not plan the unchanged topic, which would say so
+	}
 	if l.settings.LimitUnknown {
 		return l.deferToApply(types.StringValue(name), planned.MayGrow(&c.Cluster))
 	}

@@ -35,18 +35,21 @@ const (
 	Declared MarkerKind = "declared"
 )
 
-// Markers tell an apply which objects belong to resources that its plan replaces.
+// Markers tell an apply what its plan has found out, where the private state cannot. Each is a file in Terraform's data
+// directory.
 //
-// When Terraform applies a create_before_destroy replacement, it first plans the new resource again, in a new process
-// and without the prior or private state. That request equals the plan of a new resource that would overwrite someone
-// else's password. One must pass and the other must fail, so the plan leaves a file for each object in
-// Terraform's data directory. If the file is lost, the replacement fails and nothing is overwritten.
+// For example, Terraform applies a create_before_destroy replacement by planning the new resource again, in a new
+// process and without the prior or private state. That request equals the plan of a new resource that would overwrite
+// someone else's password. One must pass and the other must fail. If the marker is lost, the replacement fails and
+// nothing is overwritten.
 //
 // A provider cannot identify a plan. A marker therefore names the cluster, the state and the kind of change, so that a
 // discarded plan's marker allows nothing that the same state could not do by replacing the resource.
 type Markers struct {
-	dir   string
-	scope string
+	dir string
+	// servers is empty while the provider configuration is unknown.
+	servers []string
+	state   string
 	// earlier has the markers that earlier processes have left.
 	earlier map[string]bool
 	added   sync.Map
@@ -57,7 +60,8 @@ func loadMarkers(servers []string) *Markers {
 	markers := &Markers{
 		dir:     filepath.Join(dataDir, "kafkastorage-replacements"),
 		earlier: map[string]bool{},
-		scope:   fmt.Sprintf("%q %s", servers, identifyState(dataDir)),
+		servers: servers,
+		state:   identifyState(dataDir),
 	}
 
 	entries, _ := os.ReadDir(markers.dir) // the directory only exists if a plan has left a marker
@@ -90,8 +94,10 @@ func identifyState(dataDir string) string {
 	return fmt.Sprintf("%q %#v", workspace, location)
 }
 
-func (m *Markers) name(kind MarkerKind, key any) string {
-	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%s %s %#v", m.scope, kind, key)))
+func (m *Markers) name(kind MarkerKind, key any) string { return m.nameAt(m.servers, kind, key) }
+
+func (m *Markers) nameAt(servers []string, kind MarkerKind, key any) string {
+	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%q %s %s %#v", servers, m.state, kind, key)))
 }
 
 // Has reports whether an earlier process has marked the object.
@@ -116,20 +122,29 @@ func (m *Markers) Add(kind MarkerKind, key any) []problem.Problem {
 		problem.Sentence(err)).Shared()}
 }
 
-// SetNumber marks an object with a number, which replaces that of any earlier plan.
+// SetNumber marks an object with a number, which replaces that of any earlier plan. 0 removes the marker.
 func (m *Markers) SetNumber(kind MarkerKind, key any, number int64) error {
+	m.remove(m.nameAt(nil, kind, key))
+	if number == 0 {
+		m.RemoveKind(kind, key)
+		return nil
+	}
 	return m.write(m.name(kind, key), strconv.AppendInt(nil, number, 10))
 }
 
-// Number returns the number with which an earlier process has marked the object, or 0.
+// Number returns the number with which an earlier process has marked the object, or 0. That process need not have known
+// the cluster. If both kinds of marker exist, the one without a cluster is newer.
 func (m *Markers) Number(kind MarkerKind, key any) int64 {
-	if !m.Has(kind, key) {
-		return 0
+	for _, name := range []string{m.nameAt(nil, kind, key), m.name(kind, key)} {
+		if !m.earlier[name] {
+			continue
+		}
+		if text, err := os.ReadFile(filepath.Join(m.dir, name)); err == nil { // an unreadable marker counts as lost
+			number, _ := strconv.ParseInt(string(text), 10, 64)
+			return number
+		}
 	}
-
-	text, _ := os.ReadFile(filepath.Join(m.dir, m.name(kind, key))) // an unreadable marker counts as lost
-	number, _ := strconv.ParseInt(string(text), 10, 64)
-	return number
+	return 0
 }
 
 func (m *Markers) write(name string, content []byte) error {
@@ -156,8 +171,9 @@ func (m *Markers) Remove(key any) {
 }
 
 // RemoveKind deletes one marker for later processes.
-func (m *Markers) RemoveKind(kind MarkerKind, key any) {
-	name := m.name(kind, key)
+func (m *Markers) RemoveKind(kind MarkerKind, key any) { m.remove(m.name(kind, key)) }
+
+func (m *Markers) remove(name string) {
 	if _, added := m.added.LoadAndDelete(name); added || m.earlier[name] {
 		_ = os.Remove(filepath.Join(m.dir, name)) // another resource may have removed it
 	}
