@@ -57,6 +57,9 @@ func (r *tieredStorageResource) ModifyPlan(
 	}
 	if p.givesUpTopic() {
 		p.planRemoval(ctx)
+		if !resp.Diagnostics.HasError() {
+			s.markRate(before)
+		}
 		s.reportResult(ctx, p.cluster, p.result)
 		p.state, p.result = nil, topicResult{}
 	}

@@ -109,6 +109,8 @@ func (p *tieredStoragePlanner) planRemoval(ctx context.Context) {
 		return
 	}
 
+	p.report(s.checkRemoval(ctx, c, name, tiers))
+
 	shown, measured := s.loss.checkTieredStorage(ctx, c, name, c.With(live, tiers.Settings))
 	p.result.isValid, p.result.measured = true, measured
 	if len(shown) == 0 {
@@ -121,6 +123,13 @@ func (p *tieredStoragePlanner) planRemoval(ctx context.Context) {
 	if p.report(shown) {
 		p.noteShownLoss(ctx, name)
 	}
+}
+
+// checkRemoval warns if the topic would not fit without tiering.
+func (s *session) checkRemoval(
+	ctx context.Context, c *clusterInfo, name string, tiers plan.TieredStorageChange,
+) []problem.Problem {
+	return s.limiter.checkRemoval(ctx, c, name, tiers, s.declaredRate(name, s.planned.of(name)))
 }
 
 // endedTiering is the key of the marker for a replacement whose plan has shown the loss of a topic's remote records.
@@ -174,10 +183,13 @@ func (r *tieredStorageResource) disable(
 		return problems
 	}
 
+	// The plan has not checked the storage if it had no cluster, or if the resource was tainted.
+	problems = append(problems, s.checkRemoval(ctx, c, name, tiers)...)
 	if err := s.client.Topics.Change(ctx, name, tiers.Settings); err != nil {
 		return []problem.Problem{rejection(s.settings, err, "change", name, tiers.Settings)}
 	}
 	s.changes.RecordTopic(ctx, "removed the tiered settings of", name)
+	s.unmarkRate(name)
 	return problems
 }
 

@@ -95,6 +95,22 @@ func (l *storageLimiter) checkTieredStorage(
 	return l.check(ctx, c, planned)
 }
 
+// checkRemoval warns about the growth of a topic whose tiered storage resource is deleted. It never rejects that.
+func (l *storageLimiter) checkRemoval(
+	ctx context.Context, c *clusterInfo, name string, tiers plan.TieredStorageChange, rate int64,
+) []problem.Problem {
+	if !l.settings.Quota.Enforced() || l.settings.LimitUnknown || !c.Topics[name].Settings.IsTiered() {
+		return nil
+	}
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+
+	l.waiting = append(l.waiting, storagelimit.Proposal{Topic: name, DeclaredRate: rate, EndsTiering: &tiers.Settings})
+	l.bookWaiting(ctx, c)
+	return append(l.checkDisks(ctx, storagelimit.Warn), l.checks.checker(name, nil).CheckRemoval(name)...)
+}
+
 // lacksRate reports whether a topic was checked without a measured or declared rate.
 func (l *storageLimiter) lacksRate(topic string) bool {
 	l.mu.Lock()

@@ -25,19 +25,17 @@ func (s *storageCheck) judge(
 	ctx context.Context, change storagelimit.Proposal, awaitPlan func() bool,
 ) []problem.Problem {
 	l, growth := s.limiter, s.ledger.GrowthOf(change.Topic)
+	checker := s.checker(change.Topic, awaitPlan)
 
 	problems := l.checkInputs(ctx, s.cluster, growth, s.enforcement)
 	if !problem.HasError(problems) {
-		problems = append(problems, storagelimit.Checker{
-			Ledger: s.ledger, Enforcement: s.enforcement, AfterFirstWrite: l.changes.HasWritten(),
-			Repeats: s.repeats, Subject: change.Topic, AwaitPlan: awaitPlan,
-		}.Check(change.Topic)...)
+		problems = append(problems, checker.Check(change.Topic)...)
 	}
 	if problem.HasError(problems) {
 		return problems
 	}
 
-	var advisories []problem.Problem
+	advisories := checker.CheckUntiered()
 	for _, gap := range s.ledger.Gaps() {
 		switch {
 		case !gap.Concerns(growth):
@@ -50,6 +48,13 @@ func (s *storageCheck) judge(
 
 	problems = append(problems, s.checkCapacity(ctx, growth)...)
 	return append(l.tighten(s.enforcement, problems, change.MayGrow(&s.cluster.Cluster)), advisories...)
+}
+
+func (s *storageCheck) checker(topic string, awaitPlan func() bool) storagelimit.Checker {
+	return storagelimit.Checker{
+		Ledger: s.ledger, Enforcement: s.enforcement, AfterFirstWrite: s.limiter.changes.HasWritten(),
+		Repeats: s.repeats, Subject: topic, AwaitPlan: awaitPlan,
+	}
 }
 
 // checkCapacity compares the budget with the disks, which can fill up although the budget has room.

@@ -36,6 +36,8 @@ type booking struct {
 	// the reservation only counts from the next plan on.
 	firstReservation int64
 
+	// untiered is the topic without its tiered storage resource, if the plan deletes that and may keep the topic.
+	untiered *booking
 	// settlement is nil unless a report has asked for it.
 	settlement *settlement
 }
@@ -126,6 +128,7 @@ func (l *Ledger) evaluate(t *topic, change Proposal) *booking {
 	l.bookTotal(b, total.loadOn(l.budget, raisesRate))
 	l.bookPartitions(b, all.after.partitions)
 	b.demand = slices.Concat(b.demand, l.disks.demandOf(b, all, raisesRate), l.replicas.countsOf(b))
+	b.untiered = l.withoutTiering(b)
 	return b
 }
 

@@ -17,6 +17,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/traffic"
 )
 
@@ -317,8 +318,14 @@ func TestMessages_StorageLimit(t *testing.T) {
 	_, problems := f.plan(strict, change("new", timed(7), 0))
 	all = append(all, problems...)
 
+	tiered := topic(3, 1, 90*day, unlimited, "remote.storage.enable=true", fmt.Sprint("local.retention.ms=", 7*day))
+	removal := topicconfig.Alteration{Set: topicconfig.Settings{topicconfig.RemoteStorageEnable: "false"}}
+	untiered, _ := small().with("orders", tiered, 70*mib, 7*day).
+		plan(measured, storagelimit.Proposal{Topic: "orders", EndsTiering: &removal})
+
 	all = slices.Concat(
 		all,
+		storagelimit.Checker{Ledger: untiered, Repeats: &problem.Repeats{}}.CheckRemoval("orders"),
 		storagelimit.CheckVisibility(&f.Cluster, "", false, nil, storagelimit.Error),
 		storagelimit.CheckVisibility(&f.Cluster, "", true, map[string]error{"orders": errors.New("denied")},
 			storagelimit.Warn),

@@ -51,6 +51,8 @@ type constraint struct {
 	// These are the sums of the loads, and their number by reason. On a disk, expected and worst begin with used.
 	expected, worst, added total
 	reasons                [changed + 1]int
+	// untiered is what comes on top of expected if the topics whose tiered storage resource is deleted stay.
+	untiered total
 }
 
 // load is what one topic puts on one constraint. On a disk, that excludes what the topic already stores there.

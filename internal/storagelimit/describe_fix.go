@@ -140,7 +140,7 @@ func (l *Ledger) shrinks(b *booking, on *constraint) bool {
 		return false
 	}
 
-	before, after := b.topic.Bounds, l.cluster.BoundsOf(b.change.States[len(b.change.States)-1])
+	before, after := b.topic.Bounds, l.cluster.BoundsOf(b.finalState())
 	hasFewerReplicas := on.kind != partitionCount && after.Replicas < before.Replicas
 	return hasFewerReplicas || on.isStorage() && before.RetainsMoreThan(after)
 }

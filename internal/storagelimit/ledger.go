@@ -162,6 +162,8 @@ func (l *Ledger) put(b *booking) {
 	for _, load := range b.demand {
 		load.book(1)
 	}
+	old.bookUntiered(-1)
+	b.bookUntiered(1)
 }
 
 // Growth is what the plan adds with one topic.

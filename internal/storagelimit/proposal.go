@@ -4,6 +4,7 @@
 package storagelimit
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
@@ -29,6 +30,9 @@ type Proposal struct {
 	Deletes bool
 	// HasTierResource is set if a tiered storage resource manages the local retention.
 	HasTierResource bool
+	// EndsTiering is what the deletion of a tiered storage resource sends, or nil. The verdict ignores it, because the
+	// topic may be deleted next.
+	EndsTiering *topicconfig.Alteration
 
 	// targets are the brokers of each partition, once the apply has chosen them for a new replication factor.
 	targets [][]int64
@@ -66,6 +70,7 @@ func (c Proposal) merge(other Proposal) Proposal {
 		PriorRate:       max(c.PriorRate, other.PriorRate),
 		Deletes:         c.Deletes || other.Deletes,
 		HasTierResource: c.HasTierResource || other.HasTierResource,
+		EndsTiering:     cmp.Or(c.EndsTiering, other.EndsTiering),
 		targets:         c.targets,
 	}
 }
