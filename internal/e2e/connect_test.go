@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -202,8 +203,9 @@ func TestConnection_OneCauseGetsOneReadableError(t *testing.T) {
 	}
 
 	fresh := tftest.WithProvider(t, login("wrong"))
-	got := fresh.ExpectError(blocks, strings.TrimPrefix(title, "Error: "))
-	if got.Count(title) != 10 || got.Count(`with SASL PLAIN as "admin"`) != 10 {
-		t.Errorf("want the cause in ten errors:\n%s", got.Text)
+	fresh.Write(blocks)
+	got := fresh.Plan(tftest.Failure)
+	if got.Count(title) != 10 || got.Count(`with SASL PLAIN as "admin"`) != 10 || got.Count(problem.SeeOtherError) != 9 {
+		t.Errorf("want the cause in ten errors, one of them in full:\n%s", got.Text)
 	}
 }

@@ -13,7 +13,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -226,7 +225,7 @@ type diagnostic struct {
 	Snippet                   struct{ Code string }
 }
 
-// planInFull saves the plan of a configuration, and returns the exit code and the messages that are not repetitions.
+// planInFull saves the plan of a configuration, and returns the exit code and all messages.
 func planInFull(w *tftest.Workspace, configuration string) (code int, full []diagnostic) {
 	w.T.Helper()
 	w.Write(configuration)
@@ -241,23 +240,33 @@ func planInFull(w *tftest.Workspace, configuration string) (code int, full []dia
 		if strings.Count(d.Detail, "\n") >= 12 {
 			w.T.Errorf("more than 12 lines:\n%s", d.Detail)
 		}
-		if !strings.Contains(d.Detail, problem.SeeOtherError) {
-			full = append(full, *d)
-		}
+		full = append(full, *d)
 	}
 	return got.Code, full
 }
 
-// rejections returns the full errors of a plan that changes a number of topics. It has none if the plan passes.
+// limitCauses tells the limits apart by a text of their errors. Every other error is about the storage.
+var limitCauses = []string{"max_partitions is", "max_replicas_per_broker is", "beyond any storage limit"}
+
+// rejections returns all errors of a plan that changes a number of topics, and asserts that no limit has two. It has
+// none if the plan passes.
 func rejections(w *tftest.Workspace, configuration string, changed int) (errors []diagnostic) {
 	w.T.Helper()
 	logWait(w)
-	_, full := planInFull(w, configuration)
-	for _, d := range full {
-		if d.Severity == "error" {
-			skipIfIncomplete(w.T, tftest.Result{Text: d.Summary + " " + d.Detail}, changed)
-			errors = append(errors, d)
+	_, all := planInFull(w, configuration)
+	errors = slices.DeleteFunc(all, func(d diagnostic) bool { return d.Severity != "error" })
+
+	seen := map[int]bool{}
+	for _, d := range errors {
+		cause := slices.IndexFunc(limitCauses, func(text string) bool { return strings.Contains(d.Detail, text) })
+		if seen[cause] {
+			w.T.Fatalf("one cause has two errors: %+v", errors)
 		}
+		seen[cause] = true
+	}
+
+	for _, d := range errors {
+		skipIfIncomplete(w.T, tftest.Result{Text: d.Summary + " " + d.Detail}, changed)
 	}
 	return errors
 }

@@ -14,6 +14,7 @@ const (
 // The diagnostic titles that tests look for. Golden files cover the details.
 const (
 	titleLimit             = "Storage limit exceeded"
+	titlePartitionLimit    = "Partition limit exceeded"
 	titleUnbounded         = "Topic has no size limit"
 	titleDeferred          = "Storage limit is checked during apply"
 	titleWeakened          = "The storage limit is not enforced in this run"

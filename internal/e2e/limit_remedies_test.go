@@ -22,7 +22,7 @@ func weekly() topicValues {
 	}
 }
 
-// expectRejection asserts that a plan has one full error with some texts, and returns it.
+// expectRejection asserts that a plan has one error with some texts, and returns it.
 func expectRejection(w *tftest.Workspace, configuration string, changed int, texts ...string) diagnostic {
 	w.T.Helper()
 	errors := rejections(w, configuration, changed)
@@ -172,7 +172,7 @@ func TestRemedy_AdmitsThatDependentTopicsAreMissing(t *testing.T) {
 	letters := topicAt("dead", "${"+topicKind+".t0.name}.dead", 6, "throughput_bytes_per_second = 100000")
 
 	expectRejection(w, equalTopics("t", 1, 600<<10, weekly()).String()+letters, 1, "(1 changed topic counted)",
-		"Topics that depend on a failed or slow resource, such as this one, are not counted.")
+		"If other topics refer to this resource, they are not counted yet.")
 }
 
 // The 36 GiB hold 23 partitions of 1.56 GiB, some of which another workspace takes. With a parallelism of 10, the limit

@@ -72,14 +72,14 @@ func TestStrict_DoesNotStopAnApplyHalfway(t *testing.T) {
 	}
 }
 
-func TestStrict_EachErrorNamesItsTopic(t *testing.T) {
+func TestStrict_WorstCaseOfSeveralTopicsIsOneError(t *testing.T) {
 	t.Parallel()
 	w := tftest.WithProvider(t, providerBlock(smallDisks(t, nil).Bootstrap(),
 		`storage_quota { enforcement = "strict" }`))
 	const limit = `config = { "retention.bytes" = 419430400, "segment.bytes" = 1048576 }`
 
 	w.ExpectError(topic("a", 1, limit)+topic("b", 1, limit), titleMayRunOut,
-		"also adds to broker", "this plan adds 0 B", "the worst case adds")
+		"this plan adds 0 B", "the worst case adds")
 }
 
 func TestStrict_FutureRecordOfAnotherTopicRejectsNothing(t *testing.T) {

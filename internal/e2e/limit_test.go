@@ -155,7 +155,7 @@ func TestStorageLimit_EnvironmentOverridesEnforcement(t *testing.T) {
 	w.Plan(tftest.Failure).Contains(t, titleLimit)
 }
 
-// The total would be too low without the hidden topics. Only the first error has the full explanation.
+// The total would be too low without the hidden topics.
 func TestStorageLimit_RejectsGrowthIfTopicsAreHidden(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
@@ -163,12 +163,8 @@ func TestStorageLimit_RejectsGrowthIfTopicsAreHidden(t *testing.T) {
 
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeConfigs", Code: "TOPIC_AUTHORIZATION_FAILED"})
 	w := tftest.WithProvider(t, eventStreams(fake, 1<<40, ""))
-	w.Write(topic("a", 1, gibibyte) + topic("b", 1, gibibyte))
-	rejected := w.Plan(tftest.Failure)
-	rejected.Contains(t, "Error: "+titleUnreadable, "1 topic cannot be read", "topic_prefix")
-	if long, all := rejected.Count("the role Reader"), rejected.Count("Error:"); long != 1 || all != 2 {
-		t.Errorf("%d of %d errors are long:\n%s", long, all, rejected.Text)
-	}
+	w.ExpectError(topic("a", 1, gibibyte)+topic("b", 1, gibibyte), titleUnreadable,
+		"1 topic cannot be read", "topic_prefix", "the role Reader")
 
 	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "warn"
 	w.Plan(tftest.Changes).Contains(t, "Warning: "+titleUnreadable)

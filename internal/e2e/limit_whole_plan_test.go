@@ -14,7 +14,6 @@ import (
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/provider"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/server"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
@@ -129,7 +128,7 @@ func TestWholePlan_CountsTieredStorageResources(t *testing.T) {
 	w.ExpectPlan(withLargest(number(suggested[1])), "20 to add")
 }
 
-// Each topic alone exceeds the limit. A call stays open until all topics but one have their error, and then the test
+// Each topic alone exceeds the limit. A call stays open until all topics but one have returned, and then the test
 // interrupts the provider, so no pause can end the wait.
 func TestWholePlan_WaitsForOtherCalls(t *testing.T) {
 	const topics = 20
@@ -144,19 +143,18 @@ func TestWholePlan_WaitsForOtherCalls(t *testing.T) {
 	endCall := p.Activity().Begin()
 	defer endCall()
 
-	details := make(chan string, topics)
+	responses := make(chan []*tfprotov6.Diagnostic, topics)
 	for i := range topics {
 		wanted := topicSpec{partitions: 1, replicas: 3, ms: -1, bytes: 1 << 30}
 		request := planRequest(t, schema.ResourceSchemas[topicKind], nil, fmt.Sprint("t", i), wanted)
-		go func() {
-			diagnostics := must(served.PlanResourceChange(t.Context(), request)).Diagnostics
-			details <- diagnostics[len(diagnostics)-1].Detail
-		}()
+		go func() { responses <- must(served.PlanResourceChange(t.Context(), request)).Diagnostics }()
 	}
 
 	for range topics - 1 {
-		tftest.Result{Text: <-details}.Contains(t, problem.SeeOtherError)
+		if diagnostics := <-responses; len(diagnostics) > 0 {
+			t.Errorf("a call that only adds to the excess returns %+v", diagnostics[0])
+		}
 	}
 	must(served.StopProvider(t.Context(), nil))
-	tftest.Result{Text: <-details}.Contains(t, "20 changed topics counted")
+	tftest.Result{Text: (<-responses)[0].Detail}.Contains(t, "20 changed topics counted")
 }

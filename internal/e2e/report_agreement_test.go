@@ -205,7 +205,7 @@ func TestReport_RepeatsTheMessage(t *testing.T) {
 		{ // 600 + 7 × 70.4 + 12 GiB are 107.9%
 			name:    "an ordinary rejection",
 			planned: keptFor("new", 7, "", replicas+"throughput_bytes_per_second = 875000"),
-			line:    []string{"would fill broker 0 to 108%. The limit is 85%. 1 topic would change.\n"},
+			line:    []string{"would fill broker 0 to 108%. The limit is 85%. At least 1 topic would change.\n"},
 		},
 		{ // 600 + 3 × 301 GiB
 			name: "a worst case", planned: large,

@@ -49,7 +49,7 @@ func TestReportFile_CoversAPlanOfPlainBlocks(t *testing.T) {
 	w.Plan(tftest.Failure)
 	rejected := file.take()
 	rejected.Contains(t, "**Rejected: does not fit.** **Would delete records in 1 topic.**",
-		"    Error: "+titleLimit, "To apply anyway", "more like this")
+		"    Error: "+titleLimit, "To apply anyway")
 	unfolded := regexp.MustCompile(`(?s)</summary>.*?</details>`).ReplaceAllString(rejected.Text, "")
 	if strings.Count(unfolded, "\n") > 40 || rejected.Count("Error: ") != 1 {
 		t.Errorf("want one error, and at most 40 lines outside the folds:\n%s", unfolded)

@@ -73,8 +73,10 @@ type Problem struct {
 	// Brief replaces the detail if the error is a repetition. If it is empty, the repetition has the first
 	// sentence.
 	Brief string
-	// IsRepetition is set once the detail has been replaced.
+	// IsRepetition is set if the detail only refers to another message.
 	IsRepetition bool
+	// CoversPlan is set if one message and its fix hold for all resources that share the cause.
+	CoversPlan bool
 }
 
 // About returns the problem with a kind and a subject.

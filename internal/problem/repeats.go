@@ -39,6 +39,13 @@ func (r *Repeats) Claim(subject string, p Problem) bool {
 	return !isClaimed || subject != "" && first == subject
 }
 
+// Claimant returns the subject that has the full message of a problem's cause.
+func (r *Repeats) Claimant(p Problem) string {
+	first, _ := r.first.Load(repeated{p.Cause, p.Severity})
+	subject, _ := first.(string)
+	return subject
+}
+
 // Shorten returns the problems of a subject as they are shown.
 func (r *Repeats) Shorten(subject string, problems []Problem) []Problem {
 	var shown []Problem
@@ -65,4 +72,10 @@ func firstSentence(text string) string {
 func (p Problem) Shared() Problem {
 	p.Cause = Cause(p.Title)
 	return p
+}
+
+// OfWholePlan returns the shared problem, whose one message covers the plan.
+func (p Problem) OfWholePlan() Problem {
+	p.CoversPlan = true
+	return p.Shared()
 }

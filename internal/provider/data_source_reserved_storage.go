@@ -82,6 +82,11 @@ func (d *reservedStorageDataSource) Read(
 			"The data source has enforce = true, but the provider has no limit, so topics of any size pass. "+
 				"Add a storage_quota block with capacity_bytes to the provider, or remove enforce."))
 	}
+	for i, p := range problems {
+		if p.Kind == problem.LimitExceeded && p.Severity == problem.Error {
+			problems[i].Cause = "" // the resources have another ledger, whose excess needs its own error
+		}
+	}
 	atPlannedTopics := func(string) path.Path { return path.Root("planned_topics") }
 	resp.Diagnostics.Append(d.session.reporter.Report(problems, atPlannedTopics)...)
 	if resp.Diagnostics.HasError() {

@@ -61,6 +61,7 @@ func (r *tieredStorageResource) Create(ctx context.Context, req resource.CreateR
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &config)...)
 	timeout, diags := config.Timeouts.Create(ctx, defaultTimeout)
 	resp.Diagnostics.Append(diags...)
+	resp.Diagnostics.Append(r.session.reporter.Withheld(tieringOf(config.topic()), tieredAttribute)...)
 
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -115,6 +116,7 @@ func (r *tieredStorageResource) Update(ctx context.Context, req resource.UpdateR
 	resp.Diagnostics.Append(req.Plan.Get(ctx, &config)...)
 	timeout, diags := config.Timeouts.Update(ctx, defaultTimeout)
 	resp.Diagnostics.Append(diags...)
+	resp.Diagnostics.Append(r.session.reporter.Withheld(tieringOf(config.topic()), tieredAttribute)...)
 
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

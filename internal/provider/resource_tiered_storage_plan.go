@@ -76,7 +76,7 @@ func (r *tieredStorageResource) ModifyPlan(
 		return
 	}
 
-	if !resp.Diagnostics.HasError() {
+	if !p.isRejected && !resp.Diagnostics.HasError() {
 		s.markRate(after)
 	}
 	s.reportResult(ctx, p.cluster, p.result)
@@ -88,6 +88,7 @@ type tieredStoragePlanner struct {
 	resp       *resource.ModifyPlanResponse
 	subject    string // the topic
 	hasChanges bool
+	isRejected bool // also if the error is left to the write
 
 	state  *tieredStorageModel // nil if the resource is created
 	config *tieredStorageModel // nil if it is destroyed; otherwise it is completed to the plan
@@ -106,8 +107,9 @@ func (p *tieredStoragePlanner) report(problems []problem.Problem) bool {
 		}
 	}
 
-	p.resp.Diagnostics.Append(p.session.reporter.ReportPlan(p.subject, problems, tieredAttribute)...)
-	return !p.resp.Diagnostics.HasError()
+	p.resp.Diagnostics.Append(p.session.reporter.ReportChange(tieringOf(p.subject), problems, tieredAttribute)...)
+	p.isRejected = p.isRejected || p.resp.Diagnostics.HasError() || problem.HasError(problems)
+	return !p.isRejected
 }
 
 // givesUpTopic reports whether the resource is destroyed, or may get another topic.
@@ -259,4 +261,8 @@ func (p *tieredStoragePlanner) planChange(ctx context.Context, topic *plan.Chang
 
 func tieredDraft(topic string) tfrun.DraftKey {
 	return tfrun.DraftKey{ResourceType: "tiered storage", Objects: topic}
+}
+
+func tieringOf(topic string) tfrun.Resource {
+	return tfrun.Resource{Type: "tiered storage", Subject: topic}
 }

@@ -81,6 +81,7 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	if err != nil {
 		resp.Diagnostics.Append(s.reporter.Unreachable(err)...)
 	}
+	resp.Diagnostics.Append(s.reporter.Withheld(topicNamed(config.name()), topicAttribute)...)
 	if resp.Diagnostics.HasError() {
 		return
 	}
@@ -266,6 +267,7 @@ func (r *topicResource) Update(ctx context.Context, req resource.UpdateRequest, 
 	if err != nil {
 		resp.Diagnostics.Append(s.reporter.Unreachable(err)...)
 	}
+	resp.Diagnostics.Append(s.reporter.Withheld(topicNamed(config.name()), topicAttribute)...)
 	resp.Diagnostics.Append(s.reporter.Report(s.guard.postponedDrift(state.name()), topicAttribute)...)
 	if resp.Diagnostics.HasError() {
 		return

@@ -60,6 +60,8 @@ func topicDraft(name string) tfrun.DraftKey {
 	return tfrun.DraftKey{ResourceType: "topic", Objects: name}
 }
 
+func topicNamed(name string) tfrun.Resource { return tfrun.Resource{Type: "topic", Subject: name} }
+
 // topicPlanner handles one ModifyPlan call.
 type topicPlanner struct {
 	session *session
@@ -109,8 +111,8 @@ func (p *topicPlanner) isRename() bool { return p.state != nil && !p.config.Name
 
 // report adds problems to the response and returns whether planning can continue.
 func (p *topicPlanner) report(problems []problem.Problem) bool {
-	p.resp.Diagnostics.Append(p.session.reporter.ReportPlan(p.subject, problems, topicAttribute)...)
-	return !p.resp.Diagnostics.HasError()
+	p.resp.Diagnostics.Append(p.session.reporter.ReportChange(topicNamed(p.subject), problems, topicAttribute)...)
+	return !p.resp.Diagnostics.HasError() && !problem.HasError(problems) // an error may be left to the write
 }
 
 // claimNames rejects a name that belongs to another resource or to an unmanaged topic.

@@ -84,7 +84,7 @@ func (l *storageLimiter) diskProblems(
 	case !enforcement.WeakerThan(storagelimit.Error) && !l.changes.HasWritten():
 		found.Severity = problem.Error
 	}
-	return []problem.Problem{found.Shared()}
+	return []problem.Problem{found.OfWholePlan()}
 }
 
 // explainNoDisks says what to do if the request for the disks has failed.
@@ -123,5 +123,5 @@ func (l *storageLimiter) checkDefaults(c *clusterInfo) []problem.Problem {
 	}
 	return []problem.Problem{problem.Warnf("", "The cluster's defaults cannot be read",
 		"The platform's defaults are assumed instead, so reservations may be wrong. %s",
-		l.settings.MissingPermission(denied)).Shared()}
+		l.settings.MissingPermission(denied)).OfWholePlan()}
 }

@@ -120,13 +120,18 @@ func (p Plan) describeChanges() string {
 	return sentence(text)
 }
 
-// changedThings counts the rows of each kind. A row whose name is unknown may turn out to be one of the others.
+// changedThings counts the rows of each kind. A row whose name is unknown may turn out to be one of the others, and
+// Terraform does not plan what refers to a resource with an error.
 func (p Plan) changedThings() (things []string) {
 	add := func(prefix, noun string, names []string) {
-		if len(names) > 1 && slices.Contains(names, "") {
-			prefix += "up to "
-		}
-		if len(names) > 0 {
+		known := count(names, func(name string) bool { return name != "" })
+		switch {
+		case len(names) == 0:
+		case p.isRejected() && p.SeesResources:
+			things = append(things, prefix+"at least "+counted(max(known, 1), noun))
+		case len(names) > 1 && known < len(names):
+			things = append(things, prefix+"up to "+counted(len(names), noun))
+		default:
 			things = append(things, prefix+counted(len(names), noun))
 		}
 	}

@@ -21,7 +21,7 @@ const (
 	howToOverride = "To apply anyway, set KAFKASTORAGE_ENFORCEMENT=warn."
 	howToRelax    = `Under enforcement = "strict", this is an error. To apply anyway, set ` +
 		"KAFKASTORAGE_ENFORCEMENT=error."
-	notCounted = "Topics that depend on a failed or slow resource, such as this one, are not counted."
+	notCounted = "If other topics refer to this resource, they are not counted yet."
 )
 
 // Checker turns the state of a ledger into diagnostics.
@@ -90,7 +90,7 @@ func (c Checker) checkStorage(b *booking) []problem.Problem {
 		return nil
 	}
 
-	found := problem.Problem{Severity: c.Enforcement.severity(), At: settingOf(b), Title: titleStorage}.Shared()
+	found := problem.Problem{Severity: c.Enforcement.severity(), At: settingOf(b), Title: titleStorage}.OfWholePlan()
 	if c.AfterFirstWrite && !c.stopsApply(b) {
 		found.Severity = problem.Warning
 	}
@@ -122,7 +122,7 @@ func (c Checker) checkCount(b *booking, kind kind) []problem.Problem {
 
 	found := problem.Problem{
 		Severity: c.Enforcement.severity(), At: "partitions", Title: titlePartitions, Cause: "partitions",
-		Kind: problem.LimitExceeded,
+		Kind: problem.LimitExceeded, CoversPlan: true,
 	}
 	if kind == replicaCount {
 		found.Cause = "replicas"
@@ -131,8 +131,8 @@ func (c Checker) checkCount(b *booking, kind kind) []problem.Problem {
 	return c.reportExcess(found, b, own, []*constraint{own})
 }
 
-// reportExcess gives one full message to a plan that exceeds one of the limits, and a brief one to every further topic
-// that adds to the excess. own is the exceeded limit to which the caller adds, or nil.
+// reportExcess gives one full message to a plan that exceeds one of the limits. Every further topic that adds to the
+// excess gets a brief one, which only an apply shows. own is the exceeded limit that the caller adds to, or nil.
 func (c Checker) reportExcess(
 	found problem.Problem, caller *booking, own *constraint, limits []*constraint,
 ) []problem.Problem {

@@ -38,7 +38,7 @@ func CheckVisibility(
 	}
 
 	found := problem.Warnf("", "Some topics are not counted", "%s, so the totals are too low. %s",
-		reason, c.Principal.Grant(prefix+"*", "Describe", "DescribeConfigs")).Shared()
+		reason, c.Principal.Grant(prefix+"*", "Describe", "DescribeConfigs")).OfWholePlan()
 	found.Kind = problem.IncompleteCheck
 	if c.TopicPrefix == "" {
 		found.Detail += "\nTo count only your team's topics instead, set topic_prefix and its budget in storage_quota."
@@ -73,7 +73,7 @@ func CheckCapacity(c *plan.Cluster, limit Limit, disks measurement.Disks) []prob
 	if !c.Platform.HasDisks && isComplete && total < limit.Bytes { // other platforms check each disk
 		return []problem.Problem{problem.Warnf("", "Storage limit is larger than the disks",
 			"The limit is %s, but the brokers' disks have %s. Unless they scale automatically, lower capacity_bytes.",
-			readable(limit.Bytes), readable(total)).Shared()}
+			readable(limit.Bytes), readable(total)).OfWholePlan()}
 	}
 
 	// A platform that does not count replicas is unsafe for any other cluster. Such a platform gives topics a
@@ -83,7 +83,7 @@ func CheckCapacity(c *plan.Cluster, limit Limit, disks measurement.Disks) []prob
 	if !p.Reservation.CountsReplicas && limitsSizeByDefault(p) && err == nil && actual < 0 {
 		return []problem.Problem{problem.Warnf("", "Cluster does not look like "+p.Title,
 			"If this cluster is not %s, remove platform = %q. That platform does not count replicas, so the disks "+
-				"can fill up below the limit.", p.Title, p.Name).Shared()}
+				"can fill up below the limit.", p.Title, p.Name).OfWholePlan()}
 	}
 	return nil
 }

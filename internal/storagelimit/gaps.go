@@ -47,7 +47,7 @@ type Gap struct {
 
 // Warning returns the gap as a diagnostic.
 func (g Gap) Warning() problem.Problem {
-	return problem.Warnf("", g.Title, "%s\n%s", g.What, g.Fix).Shared()
+	return problem.Warnf("", g.Title, "%s\n%s", g.What, g.Fix).OfWholePlan()
 }
 
 // Concerns reports whether a change with some growth warns about the gap.

@@ -35,11 +35,11 @@ func (c Checker) warnings(b *booking) []problem.Problem {
 }
 
 // warnOnce returns a warning about the plan's sum on a constraint. Strict enforcement makes it an error, which every
-// further topic on that constraint gets too, in brief.
+// further topic on that constraint gets too, in brief, if it is applied.
 func (c Checker) warnOnce(
 	title string, b *booking, on *constraint, explain func(problem.Problem) problem.Problem,
 ) []problem.Problem {
-	found := problem.Problem{Severity: problem.Warning, Title: title}.Shared()
+	found := problem.Problem{Severity: problem.Warning, Title: title}.OfWholePlan()
 	if c.isStrict() {
 		found.Severity = problem.Error
 	}
@@ -83,14 +83,20 @@ func (c Checker) explainStorage(found problem.Problem, judged status, seen cover
 	l := c.Ledger
 	switch on, now := mostCritical(l.storage); {
 	case now != judged && judged != declaredAboveLimit, now == exceeded && c.Enforcement == Error:
-		found.Detail, found.Bypass = fmt.Sprintf("The error %q describes the whole plan.", storageTitles[now]), ""
-		return found
+		return referTo(storageTitles[now], found)
 	case now == mayRunOut:
 		return explainWorstCase(found, l, on, seen)
 	case now == smallAboveLimit:
 		return explainSmallPlan(found, l, on)
 	}
 	return l.excessOf(l.storage).explain(found, seen)
+}
+
+// referTo leaves the details to the error of a later call, which has found the same limit in a worse status.
+func referTo(title string, found problem.Problem) problem.Problem {
+	found.Detail, found.Bypass = fmt.Sprintf("The error %q describes the whole plan.", title), ""
+	found.IsRepetition = true
+	return found
 }
 
 // warnHiddenWorstCase is for a worst case that fills a disk while the plan's status is worse than that, because the
@@ -118,6 +124,13 @@ func (c Checker) warnReplicaPlacement(b *booking) []problem.Problem {
 	}
 
 	return c.warnOnce("Broker may exceed the partition limit", b, on, func(found problem.Problem) problem.Problem {
+		if c.isStrict() {
+			c.awaitPlan()
+			if isExceeded(c.Ledger.replicas.all) {
+				return referTo(titlePartitions, found)
+			}
+		}
+
 		found.Headline = fmt.Sprintf("Kafka places topic %q without regard to the replicas that a broker already has, "+
 			"so %s may end up with %s replicas, although max_replicas_per_broker is %s.",
 			b.topic.name, on, on.format(on.worst.value()), on.format(on.limit))

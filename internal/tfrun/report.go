@@ -24,7 +24,12 @@ type Reporter struct {
 	Observe func(problem.Problem)
 
 	failedRefresh sync.Map // set of the causes for which the refresh of a resource has returned an error
+	failedPlan    sync.Map // set of the causes for which a plan call has returned an error that covers the plan
+	withheld      sync.Map // the []problem.Problem that the write of each Resource returns
 }
+
+// Resource identifies a resource by its type and its subject.
+type Resource struct{ Type, Subject string }
 
 // Report converts the problems of any call except a plan.
 func (r *Reporter) Report(problems []problem.Problem, attribute func(at string) path.Path) diag.Diagnostics {
@@ -48,16 +53,67 @@ func (r *Reporter) ReportRefresh(problems ...problem.Problem) diag.Diagnostics {
 func (r *Reporter) ReportPlan(
 	subject string, problems []problem.Problem, attribute func(at string) path.Path,
 ) diag.Diagnostics {
-	failed := problem.HasError(problems)
+	return r.convert(r.shorten(subject, problems), attribute)
+}
 
-	shown := r.Repeats.Shorten(subject, slices.DeleteFunc(slices.Clone(problems), func(p problem.Problem) bool {
+// ReportChange is [Reporter.ReportPlan] for a resource whose write begins with [Reporter.Withheld].
+//
+// One error is enough to fail a plan, but an apply continues with every resource that gets none, and a call cannot tell
+// which of them it belongs to. If another call returns an error that covers the plan, the write gets its repetition.
+func (r *Reporter) ReportChange(
+	resource Resource, problems []problem.Problem, attribute func(at string) path.Path,
+) diag.Diagnostics {
+	var returned, withheld []problem.Problem
+	for _, p := range r.shorten(resource.Subject, problems) {
+		if r.isReturnedElsewhere(p) {
+			withheld = append(withheld, p)
+		} else {
+			returned = append(returned, p)
+		}
+	}
+
+	if withheld != nil {
+		r.withheld.Store(resource, withheld)
+	}
+	return r.convert(returned, attribute)
+}
+
+// isReturnedElsewhere only relies on the plan of a resource, because a check block turns the error of a data source
+// into a warning. It also notices a second full message, which the two resources of one topic can both get.
+func (r *Reporter) isReturnedElsewhere(p problem.Problem) bool {
+	switch {
+	case p.Severity != problem.Error || !p.CoversPlan:
+		return false
+	case p.IsRepetition && r.Repeats.Claimant(p) != "":
+		return true
+	}
+
+	_, isSecond := r.failedPlan.LoadOrStore(p.Cause, true)
+	return isSecond
+}
+
+// Withheld returns the errors that [Reporter.ReportChange] has left to the write of a resource.
+func (r *Reporter) Withheld(resource Resource, attribute func(at string) path.Path) diag.Diagnostics {
+	stored, _ := r.withheld.Load(resource)
+	problems, _ := stored.([]problem.Problem)
+	return r.convert(problems, attribute)
+}
+
+// shorten returns the errors, or the warnings if there is no error, without what other messages have said.
+func (r *Reporter) shorten(subject string, problems []problem.Problem) []problem.Problem {
+	failed := problem.HasError(problems)
+	return r.Repeats.Shorten(subject, slices.DeleteFunc(slices.Clone(problems), func(p problem.Problem) bool {
 		isHiddenAdvice := p.Severity == problem.Advice && !r.ShowsAdvice()
 		_, hasFailedRefresh := r.failedRefresh.Load(p.Cause)
 		return isHiddenAdvice || subject != "" && hasFailedRefresh || failed && p.Severity != problem.Error
 	}))
-	for i := range shown {
-		if failed {
-			shown[i].Detail, shown[i].Bypass = shown[i].Message()+r.changes.summary(), ""
+}
+
+func (r *Reporter) convert(problems []problem.Problem, attribute func(at string) path.Path) diag.Diagnostics {
+	shown := slices.Clone(problems)
+	for i, p := range shown {
+		if p.Severity == problem.Error {
+			shown[i].Detail, shown[i].Bypass = p.Message()+r.changes.summary(), ""
 		}
 		if r.Observe != nil {
 			r.Observe(shown[i])

@@ -19,7 +19,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
@@ -212,8 +211,8 @@ func (w *Workspace) ExpectError(configuration, title string, texts ...string) Re
 	w.Write(configuration)
 	got := w.Plan(Failure)
 	got.Contains(w.T, append(texts, "Error: "+title)...)
-	if n := got.Count("Error:") - got.Count(problem.SeeOtherError); n != 1 {
-		w.T.Errorf("%d full errors:\n%s", n, got.Text)
+	if n := got.Count("Error:"); n != 1 {
+		w.T.Errorf("%d errors:\n%s", n, got.Text)
 	}
 	return got
 }
