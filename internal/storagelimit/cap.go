@@ -3,11 +3,7 @@
 
 package storagelimit
 
-import (
-	"fmt"
-	"slices"
-	"strings"
-)
+import "slices"
 
 // capAll finds one upper bound for the topics that grow. If two or three of them dwarf the rest, it first tries to
 // leave the rest alone.
@@ -62,67 +58,29 @@ func (e excess) capOn(s search, topics []*booking, areAll bool) *remedy {
 		bound, ok := s.highestBound(positions, min(d.modest(), quarter.of(highest)))
 		isTaken := slices.ContainsFunc(positions, func(p position) bool { return p.takes(bound.value) })
 		if ok && isTaken && e.isFair(half, bound.edits...) {
-			text := describeCap(positions, bound.value, areAll) + e.describeReassignment()
-			return &remedy{text: text, edits: bound.edits}
+			return capAt(bound, positions, areAll)
 		}
 	}
 	return nil
 }
 
-// describeCap has one clause for each way to write the setting. It also names the topics that must not get the value,
-// because they would lose records.
-func describeCap(positions []position, value int64, areAll bool) string {
-	var capped, reverted []position
-	var spared []*booking
+// capAt sorts topics by what a bound means for them. Those that have more today must not get it, because they would
+// lose records.
+func capAt(bound upperBound, positions []position, areAll bool) *remedy {
+	r := &remedy{action: capTopics, edits: bound.edits, considered: positions, areAll: areAll}
+	only := option{edits: bound.edits}
 	for _, p := range positions {
 		switch {
-		case p.takes(value):
-			capped = append(capped, p)
-		case p.planned <= value:
+		case p.takes(bound.value):
+			r.topics, only.assignments = append(r.topics, p.booking), append(only.assignments, assignment{p, bound.value})
+		case p.planned <= bound.value:
 		case p.planned > p.today:
-			reverted = append(reverted, p)
+			r.reverted = append(r.reverted, p)
 		default:
-			spared = append(spared, p.booking)
+			r.spared = append(r.spared, p.booking)
 		}
 	}
-	hasTiered := slices.ContainsFunc(positions, func(p position) bool { return isLocal(p.key) })
 
-	var clauses []string
-	for _, group := range groupBy(capped, func(p position) string { return p.write(value, "") }) {
-		clauses = append(clauses, group[0].write(value, "")+" on "+describeCapped(group, areAll, hasTiered))
-	}
-
-	text := "To fit, set " + strings.Join(clauses, ", and ") + "."
-	for _, group := range groupBy(reverted, position.name) {
-		text += fmt.Sprintf(" Keep today's higher %s on %s.", group[0].name(), nameTopics(bookingsOf(group)))
-	}
-	if len(spared) > 0 {
-		text += " Leave " + nameTopics(spared) + " as planned."
-	}
-	return text
-}
-
-// describeCapped names the topics that take a cap, so that a reader can also find those that the list omits.
-func describeCapped(group []position, areAll, hasTiered bool) string {
-	topics, which := bookingsOf(group), "new"
-	if slices.ContainsFunc(topics, func(b *booking) bool { return b.topic.exists }) {
-		which = "growing"
-	}
-
-	switch {
-	case len(topics) == 1 || !areAll:
-		return nameTopics(topics)
-	case isLocal(group[0].key):
-		which += " tiered"
-	case hasTiered:
-		which += " untiered"
-	}
-	return fmt.Sprintf("the %d %s topics that exceed it: %s", len(topics), which, listTopics(topics))
-}
-
-func bookingsOf(positions []position) (bookings []*booking) {
-	for _, p := range positions {
-		bookings = append(bookings, p.booking)
-	}
-	return bookings
+	r.options = []option{only}
+	return r
 }

@@ -135,8 +135,8 @@ func explainWorstCase(found problem.Problem, l *Ledger, on *constraint, seen cov
 	found.Detail = fmt.Sprintf("%s%s%s\nTopic %q contributes the most. %s\n", found.Headline,
 		describePurge(l, on, &on.worst), describeOtherFiles(on), b.topic.name, whyUncertain(l, on, b))
 	if seen == wholePlan {
-		if options := (search{ledger: l, limits: l.storage, dials: allDials}).options(b); options != nil {
-			found.Detail += describeOptions(options) + "\n"
+		if fix := offering(b, search{ledger: l, limits: l.storage, dials: allDials}.options(b)); fix != nil {
+			found.Detail += l.describeRemedy(fix, on) + "\n"
 		}
 	}
 

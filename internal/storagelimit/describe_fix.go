@@ -28,8 +28,8 @@ func (l *Ledger) howToMakeRoom(on *constraint) string {
 }
 
 // describeReassignment is a line that follows a suggested value, or "".
-func (e excess) describeReassignment() string {
-	if !e.ledger.reassignmentHelps(e.on) {
+func (e excess) describeReassignment(r *remedy) string {
+	if len(r.options) == 0 || !e.ledger.reassignmentHelps(e.on) {
 		return ""
 	}
 	return "\nYou can also " + e.ledger.howToMakeRoom(e.on) + "."
@@ -45,11 +45,15 @@ func correctCapacityUnit(l *Ledger) string {
 		capacity, capacity<<30)
 }
 
-// describeRemedy introduces the topic of a remedy, unless the cause has named it.
-func (e excess) describeRemedy(r *remedy) string {
-	b := e.ledger.bookings[r.topic]
-	if b == nil || len(e.growers) == 1 && b == e.growers[0] {
-		return r.text
+// describeShare says what the topic of a remedy adds, unless the cause has said so.
+func (e excess) describeShare(r *remedy) string {
+	if r.topic() == nil {
+		return ""
+	}
+
+	b := e.ledger.bookings[r.topic().topic.name] // the search may have had the fix of another error booked
+	if len(e.growers) == 1 && b == e.growers[0] {
+		return ""
 	}
 
 	rate, adds := "", "adds"
@@ -59,7 +63,7 @@ func (e excess) describeRemedy(r *remedy) string {
 	if b == e.growers[0] && !e.hasEqual(b) {
 		adds = "adds the most:"
 	}
-	return fmt.Sprintf("Topic %q%s %s %s. %s", r.topic, rate, adds, e.on.format(e.addedBy(b)), r.text)
+	return fmt.Sprintf("Topic %q%s %s %s. ", b.topic.name, rate, adds, e.on.format(e.addedBy(b)))
 }
 
 // describeAmounts is the fix without a remedy. It has an amount for each kind of limit that is exceeded.
@@ -143,17 +147,6 @@ func (l *Ledger) shrinks(b *booking, on *constraint) bool {
 	before, after := b.topic.Bounds, l.cluster.BoundsOf(b.finalState())
 	hasFewerReplicas := on.kind != partitionCount && after.Replicas < before.Replicas
 	return hasFewerReplicas || on.isStorage() && before.RetainsMoreThan(after)
-}
-
-// describeGrowth says why some existing topics grow.
-func describeGrowth(topics []*booking) string {
-	switch changes := describeChanges(topics[0]); {
-	case len(topics) == 1:
-		return fmt.Sprintf("It grows because the plan sets %s.", changes)
-	case len(groupBy(topics, describeChanges)) == 1:
-		return fmt.Sprintf("The plan sets %s on %d topics: %s.", changes, len(topics), listTopics(topics))
-	}
-	return fmt.Sprintf("The plan grows %d existing topics: %s.", len(topics), listTopics(topics))
 }
 
 func describeChanges(b *booking) string { return strings.Join(changesOf(b), " and ") }

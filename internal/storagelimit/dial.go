@@ -4,8 +4,6 @@
 package storagelimit
 
 import (
-	"cmp"
-	"fmt"
 	"math"
 	"math/bits"
 	"slices"
@@ -217,28 +215,4 @@ func (b *booking) argumentFor(key string) string {
 		return ""
 	}
 	return strings.ReplaceAll(key, ".", "_")
-}
-
-// name returns the setting as it is written in the configuration.
-func (p position) name() string {
-	if p.dial == partitionDial {
-		return partitionsKey
-	}
-	return cmp.Or(p.booking.argumentFor(p.key), strconv.Quote(p.key))
-}
-
-// write formats a value as it is written in the configuration. The remark follows its readable form.
-func (p position) write(value int64, remark string) string {
-	text := readable(value)
-	if p.dial == timeDial {
-		text = units.FormatDuration(value)
-	}
-
-	switch {
-	case p.dial == partitionDial:
-		return fmt.Sprintf("%s = %d", p.name(), value)
-	case p.booking.argumentFor(p.key) != "":
-		return fmt.Sprintf("%s = %d (%s%s)", p.name(), value, text, remark)
-	}
-	return fmt.Sprintf(`%s = "%d" (%s%s)`, p.name(), value, text, remark)
 }

@@ -92,7 +92,7 @@ func (e excess) explain(found problem.Problem, seen coverage) problem.Problem {
 	}
 
 	found.Kind, found.Bypass = problem.LimitExceeded, howToOverride
-	isAboutMany := len(e.growers) > 1 && (advice == nil || advice.topic == "") && e.on.excess() < e.added
+	isAboutMany := len(e.growers) > 1 && advice.topic() == nil && e.on.excess() < e.added
 	if isAboutMany {
 		found.Detail += "\n  adding the most: " + l.topTopics(e.on, e.addedBy)
 	} else if found.Severity == problem.Error {
@@ -113,7 +113,8 @@ func (e excess) describeFix(advice *remedy, seen coverage, severity problem.Seve
 	case advice == nil:
 		return e.describeFreeing() + e.describeAmounts()
 	}
-	return e.describeFreeing() + e.describeRemedy(advice)
+	return e.describeFreeing() + e.describeShare(advice) + e.ledger.describeRemedy(advice, e.on) +
+		e.describeReassignment(advice)
 }
 
 func (e excess) isReserved() bool { return e.on.kind == budgetBytes && !e.ledger.isMeasured() }

@@ -5,20 +5,68 @@ package storagelimit
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// remedy is the fix in a message about an excess. It has been booked, and has passed.
+// remedy is the fix in a message about storage or partitions. [Ledger.describeRemedy] words it.
 type remedy struct {
-	text string
-	// topic is empty unless the remedy is about a single topic, which the text then does not name.
-	topic string
-	// edits are those of the text's first option.
+	action action
+	// topics are those that it changes.
+	topics []*booking
+	// options are the alternatives of an action that sets values.
+	options []option
+	// edits are those of the first option, or of the undo. They have been booked, and have passed.
 	edits []*booking
+
+	// The other fields describe a cap. reverted topics have more than its value today, and keep that.
+	reverted []position
+	// spared topics stay as planned, although they exceed the value.
+	spared []*booking
+	// considered are the topics for which the cap was searched, and areAll is set if no other topic grows.
+	considered []position
+	areAll     bool
+}
+
+// action is what a remedy asks for.
+type action int
+
+const (
+	editTopic action = iota
+	capTopics
+	limitSize // of a topic that has no size limit
+	shrinkSegments
+	undoChanges
+	lowerRetentionFirst // is the only one that is not booked
+)
+
+// option is one way to fit. All of its assignments apply.
+type option struct {
+	assignments []assignment
+	edits       []*booking
+}
+
+// assignment is a value for one setting of one topic.
+type assignment struct {
+	position
+	value int64
+}
+
+// offering returns the remedy that lets one topic choose among some options, or nil if there are none.
+func offering(b *booking, options []option) *remedy {
+	if len(options) == 0 {
+		return nil
+	}
+	return &remedy{action: editTopic, topics: []*booking{b}, options: options, edits: options[0].edits}
+}
+
+// topic returns nil unless the remedy is about a single topic, as opposed to a cap that only one topic exceeds.
+func (r *remedy) topic() *booking {
+	if r == nil || r.action == capTopics || len(r.topics) != 1 {
+		return nil
+	}
+	return r.topics[0]
 }
 
 // limitGroups returns the constraints that share an error.
@@ -88,15 +136,12 @@ const (
 
 func (f fraction) of(amount int64) int64 { return amount / int64(f) }
 
-const howToCopyLess = "New replicas copy the whole log before retention shortens it. Apply the lower retention " +
-	"first, and raise replication_factor once Kafka has deleted the old segments."
-
 // gentlestRemedy tries the remedies in the order that the guide describes. It returns nil if none passes.
 func (e excess) gentlestRemedy(s search) *remedy {
 	s.acceptsWarning = true
 	one := e.singleOut(s)
 	if one.topic != nil && e.on.isStorage() && e.ledger.copiesWhatItDeletes(one.topic) {
-		return &remedy{topic: one.topic.topic.name, text: howToCopyLess}
+		return &remedy{action: lowerRetentionFirst, topics: []*booking{one.topic}}
 	}
 
 	if found := e.keeping(half, one); found != nil && !e.hasEqual(one.topic) {
@@ -150,9 +195,15 @@ func (e excess) hasEqual(b *booking) bool {
 // keeping offers the options that leave a topic a share of its growth, and of the value that it has asked for.
 func (e excess) keeping(kept fraction, one single) *remedy {
 	return e.offer(one, func(o option) bool {
-		keepsValue := o.value >= kept.of(o.planned) || e.isMostOfPlan(e.addedBy(one.topic))
-		return keepsValue && e.isFair(kept, o.edit)
+		keepsValue := o.assignments[0].keeps(kept) || e.isMostOfPlan(e.addedBy(one.topic))
+		return keepsValue && e.isFair(kept, o.edits...)
 	})
+}
+
+// keeps reports whether a value is at least a share of the planned one. A first size limit takes nothing from an amount
+// that the plan has asked for.
+func (a assignment) keeps(share fraction) bool {
+	return a.value >= share.of(a.planned) || a.dial == sizeDial && a.planned == noLimit
 }
 
 // offer names the acceptable options of a topic, and prefers the careful ones.
@@ -160,8 +211,7 @@ func (e excess) offer(one single, isAcceptable func(option) bool) *remedy {
 	for _, options := range [][]option{one.careful, one.lenient} {
 		options = slices.DeleteFunc(slices.Clone(options), func(o option) bool { return !isAcceptable(o) })
 		if len(options) > 0 {
-			text := describeOptions(options) + e.describeReassignment()
-			return &remedy{text: text, topic: one.topic.topic.name, edits: []*booking{options[0].edit}}
+			return offering(one.topic, options)
 		}
 	}
 	return nil
@@ -195,9 +245,9 @@ func (e excess) shrinkSegments(s search, b *booking) *remedy {
 		return nil
 	}
 
-	text := fmt.Sprintf("Lower %q, %q and %q, or %s.",
-		key, topicconfig.SegmentBytes, topicconfig.SegmentIndexBytes, e.ledger.howToMakeRoom(e.on))
-	return &remedy{text: text, topic: b.topic.name, edits: []*booking{edit}}
+	return &remedy{
+		action: shrinkSegments, topics: []*booking{b}, edits: []*booking{edit}, considered: []position{{key: key}},
+	}
 }
 
 // undo takes back one change on all existing topics that have it, or else the changes of all existing topics. A plan
@@ -210,19 +260,13 @@ func (e excess) undo(s search) *remedy {
 	}
 
 	for _, group := range append(groupBy(changed, describeChanges), changed) {
-		found := &remedy{}
+		found := &remedy{action: undoChanges, topics: group}
 		for _, b := range group {
 			found.edits = append(found.edits, l.undone(b))
 		}
-		if !s.withoutMargin().passes(found.edits...) {
-			continue
+		if s.withoutMargin().passes(found.edits...) {
+			return found
 		}
-
-		if len(group) == 1 {
-			found.topic = group[0].topic.name
-		}
-		found.text = fmt.Sprintf("%s Undo that, or %s.", describeGrowth(group), l.howToMakeRoom(e.on))
-		return found
 	}
 	return nil
 }

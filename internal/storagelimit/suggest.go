@@ -5,22 +5,10 @@ package storagelimit
 
 import (
 	"slices"
-	"strings"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
-
-// option is one way in which a single topic fits.
-type option struct {
-	// text has the settings as they are written in the configuration.
-	text string
-	edit *booking
-	// value replaces planned, which is 0 if the option takes nothing from an amount that the plan has asked for.
-	value, planned int64
-}
 
 // options returns the settings with which a topic fits. None of them deletes records that it keeps today.
 func (s search) options(b *booking) (options []option) {
@@ -44,14 +32,6 @@ func (s search) options(b *booking) (options []option) {
 	return options
 }
 
-func describeOptions(options []option) string {
-	var texts []string
-	for _, o := range options {
-		texts = append(texts, o.text)
-	}
-	return "To fit, set " + strings.Join(texts, ", or ") + "."
-}
-
 // lowered turns one dial of a topic down until it fits.
 func (s search) lowered(d dial, b *booking) (option, bool) {
 	p, ok := s.ledger.positionOn(d, b)
@@ -71,28 +51,7 @@ func (s search) optionAt(p position) (option, bool) {
 	if !ok {
 		return option{}, false
 	}
-
-	found := option{text: s.ledger.describeValue(p, bound.value), edit: bound.edits[0], value: bound.value}
-	if p.planned != noLimit || p.dial == timeDial {
-		found.planned = p.planned
-	}
-	return found, true
-}
-
-// describeValue formats a setting. If the rate is known, it says how long an average partition takes to fill a size.
-func (l *Ledger) describeValue(p position, value int64) string {
-	b := p.booking
-	perDay := b.projection(l.cluster).total.Expected / max(b.state.Partitions, 1)
-	keptMs := saturating.MulDiv(value, units.DayMs, perDay)
-	if p.dial != sizeDial || !l.projects() || perDay == 0 || keptMs >= retention.HorizonMs {
-		return p.write(value, "")
-	}
-
-	unit := int64(units.MinuteMs)
-	if keptMs >= units.DayMs {
-		unit = units.HourMs
-	}
-	return p.write(value, ", which this rate fills in "+units.FormatDuration(max(keptMs-keptMs%unit, unit)))
+	return option{assignments: []assignment{{p, bound.value}}, edits: bound.edits}, true
 }
 
 // morePartitions spreads the same data evenly over all disks.
@@ -109,21 +68,20 @@ func (s search) morePartitions(b *booking) (option, bool) {
 		return option{}, false
 	}
 
-	spread := option{text: position{dial: partitionDial, booking: b}.write(partitions, "")}
-	spread.edit = l.edited(b, partitionsKey, partitions)
-	if s.passes(spread.edit) {
-		return spread, true
+	count := []assignment{{position{booking: b, dial: partitionDial, key: partitionsKey}, partitions}}
+	spread := l.edited(b, partitionsKey, partitions)
+	if s.passes(spread) {
+		return option{assignments: count, edits: []*booking{spread}}, true
 	}
 
-	p, ok := l.positionOn(sizeDial, spread.edit)
+	p, ok := l.positionOn(sizeDial, spread)
 	if !ok || p.planned == noLimit {
 		return option{}, false
 	}
 
 	bytes := sizeDial.roundDown(saturating.MulDiv(p.planned, b.state.Partitions, partitions))
-	spread.text += " and " + l.describeValue(p, bytes)
-	spread.edit = l.edited(spread.edit, p.key, bytes)
-	return spread, p.takes(bytes) && l.allows(p, bytes) && s.passes(spread.edit)
+	both := option{assignments: append(count, assignment{p, bytes}), edits: []*booking{l.edited(spread, p.key, bytes)}}
+	return both, p.takes(bytes) && l.allows(p, bytes) && s.passes(both.edits...)
 }
 
 // withTinySegments returns the key of a new topic's size limit, and the edit that makes that limit, its segments and

@@ -42,10 +42,7 @@ func (l *Ledger) howToBound(b *booking, seen coverage) string {
 	if seen == partOfApply {
 		fix = fmt.Sprintf("Plan again to see which %q fits.", key)
 	} else if found, fits := (search{ledger: l, acceptsWarning: true}).optionAt(p); canLimit && fits {
-		fix = fmt.Sprintf("Set the size limit that it needs, at most %s.", found.text)
-		if b.topic.exists && key == topicconfig.RetentionBytes {
-			fix += " Kafka then deletes the oldest records of any partition that is larger."
-		}
+		fix = l.describeRemedy(&remedy{action: limitSize, topics: []*booking{b}, options: []option{found}}, l.budget)
 	}
 
 	if _, expires := l.cluster.BoundsOf(b.state).RetentionMs.Bounded(); expires && l.projects() {
