@@ -103,13 +103,17 @@ func (p bulkPlan) edit(valuesOf func(bulkTopic) topicValues) (edited bulkPlan, t
 	return edited, topics
 }
 
+// Each of these sentences has its own topics, so nothing depends on what the message says before it.
 var (
+	topicSentence = regexp.MustCompile(`(?m)To fit, change topic "([\w.]+)": set (.*)\.$`)
+	capSentence   = regexp.MustCompile(`(?m)(?:To fit, set|each topic needs, at most) (.*?)\.(?: [A-Z]|$)`)
+	keepSentence  = regexp.MustCompile(`Keep today's higher "?([a-z._]+)"? on (.*?)\.`)
+	leaveSentence = regexp.MustCompile(`Leave (.*?) as planned`)
+	undoSentence  = regexp.MustCompile(`(?:The plan (sets|grows) .*?(\d+) (?:existing )?topics: (.*)|` +
+		`Topic ("\w+") grows because .*)\. Undo that`)
+
 	writtenSetting = regexp.MustCompile(`([a-z._]+)"? = "?(\d+)`)
-	subjectTopic   = regexp.MustCompile(`(?s).*[Tt]opic "(\w+)".*(?:To fit, set|Undo that)`)
-	valueSentence  = regexp.MustCompile(`(?m)To fit, set (.*?)\.(?: Keep| Leave|$)`)
-	keepSentence   = regexp.MustCompile(`Keep today's higher "?([a-z._]+)"? on (.*?)\.`)
-	countedClause  = regexp.MustCompile(`^the (\d+) (new|growing) (\w+)`)
-	undoSentence   = regexp.MustCompile(`(?:The plan (sets|grows) .*?(\d+) (?:existing )?topics: (.*)\. )?Undo that`)
+	countedClause  = regexp.MustCompile(`^(?:the )?(\d+) (?:of the )?(new|growing) (\w+)`)
 )
 
 func valuesIn(text string) topicValues {
@@ -125,25 +129,21 @@ func isNamed(list string, b bulkTopic) bool { return strings.Contains(list, `"`+
 // follow returns the plan after each edit that a message offers.
 func (p bulkPlan) follow(t *testing.T, message string) (edits []bulkPlan) {
 	t.Helper()
-	var subject string
-	if match := subjectTopic.FindStringSubmatch(message); match != nil {
-		subject = match[1]
+	if undo := undoSentence.FindStringSubmatch(message); undo != nil {
+		return []bulkPlan{p.undo(t, undo[1] == "grows", cmp.Or(undo[2], "1"), cmp.Or(undo[3], undo[4]))}
+	}
+	if sentence := capSentence.FindStringSubmatch(message); sentence != nil {
+		spared := p.listed(leaveSentence.FindString(message))
+		return []bulkPlan{p.cap(t, sentence[1], spared).keep(message, spared)}
 	}
 
-	if undo := undoSentence.FindStringSubmatch(message); undo != nil {
-		return []bulkPlan{p.undo(t, undo[1] == "grows", cmp.Or(undo[2], "1"), cmp.Or(undo[3], `"`+subject+`"`))}
-	}
-	sentence := valueSentence.FindStringSubmatch(message)
+	sentence := topicSentence.FindStringSubmatch(message)
 	if sentence == nil {
 		return nil
 	}
-	if strings.Contains(sentence[1], " on ") {
-		return []bulkPlan{p.cap(t, sentence[1]).keep(message)}
-	}
-
-	for option := range strings.SplitSeq(sentence[1], ", or ") {
+	for option := range strings.SplitSeq(sentence[2], ", or ") {
 		edited, _ := p.edit(func(b bulkTopic) topicValues {
-			if b.name != subject {
+			if b.name != sentence[1] {
 				return nil
 			}
 			return valuesIn(option)
@@ -151,6 +151,16 @@ func (p bulkPlan) follow(t *testing.T, message string) (edits []bulkPlan) {
 		edits = append(edits, edited)
 	}
 	return edits
+}
+
+// listed returns the names in a list. One that is cut off continues with the groups that it names.
+func (p bulkPlan) listed(list string) map[string]bool {
+	names := map[string]bool{}
+	for _, b := range p {
+		names[b.name] = isNamed(list, b) || strings.Contains(list, " more") && slices.ContainsFunc(p,
+			func(other bulkTopic) bool { return isNamed(list, other) && other.group == b.group })
+	}
+	return names
 }
 
 // isDescribed reports whether a topic is among those of a match of countedClause, which may be nil.
@@ -181,16 +191,17 @@ func (p bulkPlan) undo(t *testing.T, isAll bool, count, list string) bulkPlan {
 }
 
 // cap applies each clause to the topics that it lists or describes.
-func (p bulkPlan) cap(t *testing.T, clauses string) bulkPlan {
+func (p bulkPlan) cap(t *testing.T, clauses string, spared map[string]bool) bulkPlan {
 	t.Helper()
 	for clause := range strings.SplitSeq(clauses, ", and ") {
 		setting, list, _ := strings.Cut(clause, " on ")
-		counted := countedClause.FindStringSubmatch(list)
+		counted, listed := countedClause.FindStringSubmatch(list), p.listed(list)
 
 		for key, value := range valuesIn(setting) {
 			var capped int64
 			p, capped = p.edit(func(b bulkTopic) topicValues {
-				if isNamed(list, b) || isDescribed(counted, b) && b.today[key] <= value && value < b.planned[key] {
+				exceeds := b.today[key] <= value && value < b.planned[key]
+				if listed[b.name] || isDescribed(counted, b) && exceeds && !spared[b.name] {
 					return topicValues{key: value}
 				}
 				return nil
@@ -204,13 +215,13 @@ func (p bulkPlan) cap(t *testing.T, clauses string) bulkPlan {
 }
 
 // keep restores today's value of the listed topics. A list that is cut off continues with all that are above the cap.
-func (p bulkPlan) keep(message string) bulkPlan {
-	capped := number(writtenSetting.FindStringSubmatch(valueSentence.FindString(message))[2])
+func (p bulkPlan) keep(message string, spared map[string]bool) bulkPlan {
+	capped := number(writtenSetting.FindStringSubmatch(capSentence.FindString(message))[2])
 	for _, sentence := range keepSentence.FindAllStringSubmatch(message, -1) {
 		key, list := sentence[1], sentence[2]
 		p, _ = p.edit(func(b bulkTopic) topicValues {
 			isMeant := isNamed(list, b) || strings.HasSuffix(list, " more") && b.today[key] > capped
-			if !isMeant {
+			if !isMeant || spared[b.name] {
 				return nil
 			}
 			return topicValues{key: b.today[key]}

@@ -143,7 +143,7 @@ func TestSuggestions_BulkChangesGetAFairEditThatPasses(t *testing.T) {
 	}
 
 	t.Logf("of %d plans, %d were rejected, and %d of those got an edit", cases, rejected, followed)
-	if followed < rejected*3/4 {
-		t.Error("too few rejected plans got an edit")
+	if rejected == 0 || followed < rejected*3/4 {
+		t.Error("too few plans were rejected and got an edit")
 	}
 }

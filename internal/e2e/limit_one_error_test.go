@@ -28,9 +28,10 @@ func fortnightly(count int) bulkPlan {
 		topicValues{"partitions": 3, "replication_factor": 3, retentionMs: 14 * dayMs})
 }
 
-// sizeLimited returns new topics without a rate, which each put up to 63 GiB on every disk.
-func sizeLimited(count int) bulkPlan {
-	return equalTopics("t", count, 0, topicValues{"partitions": 3, "replication_factor": 3, retentionBytes: 20 << 30})
+// sizeLimited returns new topics without a rate, whose partitions each put up to 21 GiB on every disk.
+func sizeLimited(count int, partitions int64) bulkPlan {
+	return equalTopics("t", count, 0,
+		topicValues{"partitions": partitions, "replication_factor": 3, retentionBytes: 20 << 30})
 }
 
 func TestOneError_EndsTheLogWithTheFix(t *testing.T) {
@@ -50,6 +51,7 @@ func TestOneError_EndsTheLogWithTheFix(t *testing.T) {
 func TestOneError_ForEachKindOfLimit(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
+	unbounded := equalTopics("t", 40, 0, topicValues{"partitions": 3, "replication_factor": 3})
 
 	for name, test := range map[string]struct {
 		quota   string
@@ -60,7 +62,9 @@ func TestOneError_ForEachKindOfLimit(t *testing.T) {
 		"partitions":        {"max_partitions = 100", fortnightly(40), titlePartitionLimit},
 		"replicas":          {"max_replicas_per_broker = 100", fortnightly(40), titlePartitionLimit},
 		"strict":            {strictQuota, fortnightly(40), titleLimit},
-		"strict, and worse": {strictQuota, sizeLimited(40), titleLimit},
+		"a worst case":      {strictQuota, sizeLimited(6, 6), titleMayRunOut},
+		"no size limits":    {terabytes3, unbounded, titleUnbounded},
+		"strict, and worse": {strictQuota, sizeLimited(40, 3), titleLimit},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

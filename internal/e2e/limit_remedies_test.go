@@ -142,9 +142,9 @@ func TestRemedy_NamesWhatThePlanFreesBeforeTheFix(t *testing.T) {
 	named := func(name string, gibibytes int64) string { return topicAt("t", name, 3, keepsBytes(gibibytes<<30)) }
 	w.ApplyConfig(named("old", 52))
 
-	expectRejection(w, named("new", 52), 1, `This plan also deletes topic "old". Apply that first: in this `+
-		"plan, it frees no room. To fit, set")
-	expectRejection(w, named("old", 5)+topic("new", 3, keepsBytes(52<<30)), 2, `This plan also shrinks topic "old".`)
+	expectRejection(w, named("new", 52), 1, `This plan also deletes topic "old", which frees no room in the same `+
+		`plan. You can apply only that first`, `To fit, change topic "new": set`)
+	expectRejection(w, named("old", 5)+topic("new", 3, keepsBytes(52<<30)), 2, `This plan also shrinks topic "old",`)
 	got := expectRejection(w, named("old", 52)+topic("new", 3, keepsBytes(52<<30)), 1)
 	tftest.Result{Text: got.Detail}.Omits(t, "deletes", "shrinks")
 }
@@ -162,7 +162,7 @@ func TestRemedy_NamesTheArgumentOfATieredStorageResource(t *testing.T) {
 	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
 
 	planned := applied.changed(topicValues{"local_retention_ms": 30 * dayMs})
-	expectEditPasses(w, planned, expectRejection(w, planned.String(), 1, "To fit, set local_retention_ms = "))
+	expectEditPasses(w, planned, expectRejection(w, planned.String(), 1, `"orders": set local_retention_ms = `))
 }
 
 func TestRemedy_AdmitsThatDependentTopicsAreMissing(t *testing.T) {
@@ -212,7 +212,10 @@ func TestRemedy_OffersMeasuredAccountingIfThePlanThenFits(t *testing.T) {
 
 	large := equalTopics("large", 1, 1<<20, weekly()).String()
 	for _, tooMuch := range []string{forever(1 << 20), forever(1) + large} {
-		tftest.Result{Text: fmt.Sprint(rejections(w, tooMuch, 0))}.Omits(t, measured)
+		errors := rejections(w, tooMuch, 0)
+		if text := fmt.Sprint(errors); !strings.Contains(text, titleUnbounded) || strings.Contains(text, measured) {
+			t.Errorf("want a rejection that offers no other accounting: %s", text)
+		}
 	}
 }
 

@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
@@ -45,16 +44,19 @@ func (s sizedTopic) arguments() string {
 		s.rate, must(json.Marshal(s.config)), s.dependency)
 }
 
-// following returns the topics after the edits of one suggestion, with each value passed through adjust.
-func (s sizedTopic) following(suggestion string, adjust func(int64) int64) sizedTopic {
-	for clause := range strings.SplitSeq(suggestion, ", and ") {
-		namesNeighbors := s.neighbors > 0 && strings.Contains(clause, `"`+s.neighbor.name)
-		for _, setting := range suggestedSetting.FindAllStringSubmatch(clause, -1) {
+// following returns the topics after the edits of one option, with each value passed through adjust. subject is the
+// topic that the sentence names before its options, if it is no cap.
+func (s sizedTopic) following(subject, option string, adjust func(int64) int64) sizedTopic {
+	for clause := range strings.SplitSeq(option, ", and ") {
+		settings, topics, _ := strings.Cut(clause, " on ")
+		topics += subject
+
+		for _, setting := range suggestedSetting.FindAllStringSubmatch(settings, -1) {
 			key, value := setting[1], adjust(must(strconv.ParseInt(setting[2], 10, 64)))
-			if namesNeighbors {
+			if s.neighbors > 0 && strings.Contains(topics, `"`+s.neighbor.name) {
 				s.neighbor = new(s.neighbor.with(key, value))
 			}
-			if !namesNeighbors || strings.Contains(clause, strconv.Quote(s.name)) {
+			if strings.Contains(topics, strconv.Quote(s.name)) {
 				s = s.with(key, value)
 			}
 		}
@@ -98,8 +100,9 @@ func busyCluster(t *testing.T, otherGiB int64) *kafkatest.Fake {
 }
 
 var (
-	suggestionSentence = regexp.MustCompile(`(?:To fit, set|at most) ("?[a-z._]+"? = .*?)\.(?: |$)`)
-	suggestedSetting   = regexp.MustCompile(`([a-z.]+)"? = "?(\d+)`)
+	suggestionSentence = regexp.MustCompile(
+		`(?:To fit,|size limit that)(?: change)?(?: topic ("\w+")| each topic)?(?::? set| needs, at most) (.*?)\.(?: |$)`)
+	suggestedSetting = regexp.MustCompile(`([a-z.]+)"? = "?(\d+)`)
 )
 
 // followSuggestions plans each suggestion for a topic, and returns the edited topics. Each must pass, and more than
@@ -114,8 +117,13 @@ func followSuggestions(w *tftest.Workspace, wanted sizedTopic) (edits []sizedTop
 	// Only an exceeded limit waits for the other topics of the plan.
 	logWait(w)
 	got := plan(wanted)
+	for _, title := range []string{titleLimit, titleMayRunOut, titleUnbounded} {
+		if got.Count("Error: "+title) > 1 {
+			t.Errorf("one cause has two errors:\n%s", got.Text)
+		}
+	}
 	if wanted.neighbors > 0 {
-		got = fullLimitMessage(got)
+		got = limitMessage(got)
 		skipIfIncomplete(t, got, wanted.neighbors+1)
 	}
 	sentence := suggestionSentence.FindStringSubmatch(got.Flat())
@@ -124,9 +132,9 @@ func followSuggestions(w *tftest.Workspace, wanted sizedTopic) (edits []sizedTop
 	}
 	t.Logf("%s%s%s", w.Header, wanted, sentence[0])
 
-	for option := range strings.SplitSeq(sentence[1], ", or ") {
-		followed := wanted.following(option, func(value int64) int64 { return value })
-		doubled := wanted.following(option, func(value int64) int64 { return 2*value + 1 })
+	for option := range strings.SplitSeq(sentence[2], ", or ") {
+		followed := wanted.following(sentence[1], option, func(value int64) int64 { return value })
+		doubled := wanted.following(sentence[1], option, func(value int64) int64 { return 2*value + 1 })
 
 		edits = append(edits, followed)
 		result := plan(followed)
@@ -135,7 +143,8 @@ func followSuggestions(w *tftest.Workspace, wanted sizedTopic) (edits []sizedTop
 		}
 		result.Omits(t, titleLimit, titleUnbounded, "is not allowed on this platform", "is out of range")
 
-		if followed.partitions > wanted.partitions { // that spreads the same data, so it has no largest value
+		// More partitions and smaller segments hold the same records, so their largest value is no better.
+		if followed.partitions > wanted.partitions || strings.Contains(option, "segment.bytes") {
 			continue
 		}
 		if result := plan(doubled); result.Code == tftest.Success && result.Count("Warning:") == 0 {
@@ -156,6 +165,11 @@ func TestSuggestions_PassUnderStrictEnforcement(t *testing.T) {
 
 	w.Write(logs.with("retention.ms", 7*dayMs).String())
 	w.Plan(tftest.Changes)
+
+	added := sizedTopic{name: "new", partitions: 6, rate: "null", config: map[string]string{}}
+	if followSuggestions(w, added.with("retention.bytes", 200<<30)) == nil {
+		t.Error("nothing was suggested for a new topic")
+	}
 }
 
 func TestSuggestions_UseMostOfALittleRoom(t *testing.T) {
@@ -218,10 +232,10 @@ func addNeighbors(w *tftest.Workspace, random *rand.Rand, platform string, wante
 	return wanted
 }
 
-// fullLimitMessage returns only the diagnostic that has the details of an exceeded storage limit.
-func fullLimitMessage(got tftest.Result) tftest.Result {
+// limitMessage returns the diagnostic about an exceeded storage limit, without the warnings before it.
+func limitMessage(got tftest.Result) tftest.Result {
 	for _, text := range regexp.MustCompile(`(Error|Warning): `).Split(got.Flat(), -1) {
-		if strings.HasPrefix(text, titleLimit) && !strings.Contains(text, problem.SeeOtherError) {
+		if strings.HasPrefix(text, titleLimit) {
 			return tftest.Result{Text: text}
 		}
 	}

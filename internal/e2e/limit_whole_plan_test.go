@@ -73,7 +73,8 @@ func expectLargestTopicNamed(t *testing.T, c cluster) {
 
 	skipIfIncomplete(t, got, 31)
 	got.Contains(t, "the topics need 109.6 GiB, which is 19.6 GiB above the limit",
-		`Topic "large" adds the most: 62.8 GiB. To fit, set "retention.bytes" = "42949672960" (40.0 GiB)`)
+		`Topic "large" adds the most: 62.8 GiB.`,
+		`To fit, change topic "large": set "retention.bytes" = "42949672960" (40.0 GiB)`)
 	got.Omits(t, "so far")
 	w.ExpectPlan(small+topic("large", 1, keepsBytes(40<<30)), "31 to add")
 }

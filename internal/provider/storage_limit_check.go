@@ -5,7 +5,12 @@ package provider
 
 import (
 	"context"
+	"maps"
+	"slices"
 
+	"golang.org/x/sync/errgroup"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
@@ -26,6 +31,7 @@ func (s *storageCheck) judge(
 ) []problem.Problem {
 	l, growth := s.limiter, s.ledger.GrowthOf(change.Topic)
 	checker := s.checker(change.Topic, awaitPlan)
+	checker.ReadOffsets = func(ages map[string]int64) measurement.Logs { return s.readOffsets(ctx, ages) }
 
 	problems := l.checkInputs(ctx, s.cluster, growth, s.enforcement)
 	if !problem.HasError(problems) {
@@ -55,6 +61,28 @@ func (s *storageCheck) checker(topic string, awaitPlan func() bool) storagelimit
 		Ledger: s.ledger, Enforcement: s.enforcement, AfterFirstWrite: s.limiter.changes.HasWritten(),
 		Repeats: s.repeats, Subject: topic, AwaitPlan: awaitPlan,
 	}
+}
+
+// readOffsets implements [storagelimit.OffsetReader], with as many searches at once as Terraform's default parallelism.
+func (s *storageCheck) readOffsets(ctx context.Context, ageMsByTopic map[string]int64) measurement.Logs {
+	var searches errgroup.Group
+	searches.SetLimit(10)
+
+	names := slices.Collect(maps.Keys(ageMsByTopic))
+	found := make([][]measurement.Offsets, len(names))
+	for i, name := range names {
+		searches.Go(func() error {
+			found[i] = s.limiter.client.Usage.OffsetsOf(ctx, name, ageMsByTopic[name])
+			return nil
+		})
+	}
+	_ = searches.Wait() // a failed search has no offsets
+
+	logs := measurement.Logs{}
+	for i, name := range names {
+		logs[name] = found[i]
+	}
+	return logs
 }
 
 // checkCapacity compares the budget with the disks, which can fill up although the budget has room.

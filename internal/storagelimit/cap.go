@@ -3,7 +3,10 @@
 
 package storagelimit
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // capAll finds one upper bound for the topics that grow. If two or three of them dwarf the rest, it first tries to
 // leave the rest alone.
@@ -57,30 +60,99 @@ func (e excess) capOn(s search, topics []*booking, areAll bool) *remedy {
 
 		bound, ok := s.highestBound(positions, min(d.modest(), quarter.of(highest)))
 		isTaken := slices.ContainsFunc(positions, func(p position) bool { return p.takes(bound.value) })
-		if ok && isTaken && e.isFair(half, bound.edits...) {
-			return capAt(bound, positions, areAll)
+		if ok && isTaken && (d.costsNothing() || e.isFair(half, bound.edits...)) {
+			found := s.capAt(bound, positions)
+			found.areAll = areAll && (len(positions) == len(topics) || d != segmentDial)
+			return found
 		}
 	}
 	return nil
 }
 
-// capAt sorts topics by what a bound means for them. Those that have more today must not get it, because they would
-// lose records.
-func capAt(bound upperBound, positions []position, areAll bool) *remedy {
-	r := &remedy{action: capTopics, edits: bound.edits, considered: positions, areAll: areAll}
-	only := option{edits: bound.edits}
-	for _, p := range positions {
+// capAt sorts topics by what a bound means for them, the deepest cut first. Those that have more today must not get the
+// value, because they would lose records.
+func (s search) capAt(bound upperBound, positions []position) *remedy {
+	r := &remedy{action: capTopics}
+	r.hasTiered = slices.ContainsFunc(positions, func(p position) bool { return isLocal(p.key) })
+
+	above := slices.DeleteFunc(slices.Clone(positions), func(p position) bool { return p.planned <= bound.value })
+	slices.SortStableFunc(above, func(a, b position) int { return cmp.Compare(b.planned, a.planned) })
+	edits := s.neededEdits(bound, above)
+
+	var capped []assignment
+	for _, p := range above {
+		edit := edits[p.booking.topic]
 		switch {
-		case p.takes(bound.value):
-			r.topics, only.assignments = append(r.topics, p.booking), append(only.assignments, assignment{p, bound.value})
-		case p.planned <= bound.value:
-		case p.planned > p.today:
-			r.reverted = append(r.reverted, p)
-		default:
+		case edit == nil:
 			r.spared = append(r.spared, p.booking)
+			continue
+		case p.takes(bound.value):
+			capped = append(capped, assignment{p, bound.value})
+		default:
+			r.reverted = append(r.reverted, p)
+		}
+		r.edits = append(r.edits, edit)
+	}
+
+	r.topics, r.options = bookingsOf(capped), []option{{assignments: capped, edits: r.edits}}
+	r.sharing = s.ledger.sharingWith(capped, edits)
+	return r
+}
+
+// neededEdits takes topics out of a cap that also passes without them, in the given order. Topics with the same planned
+// value stay together, because they probably share it, unless the size of only some of them is a guess.
+func (s search) neededEdits(bound upperBound, above []position) map[*topic]*booking {
+	l, needed := s.ledger, map[*topic]*booking{}
+	for _, edit := range bound.edits {
+		needed[edit.topic] = edit
+	}
+
+	s.hasNoMargin = !s.passes(bound.edits...)
+	defer l.try(bound.edits...)()
+
+	type likeness struct {
+		planned   int64
+		isGuessed bool
+	}
+	likenessOf := func(p position) likeness { return likeness{p.planned, p.dial == timeDial && p.booking.isEstimate} }
+
+	for _, group := range groupBy(above, likenessOf) {
+		keepsCap := slices.ContainsFunc(above, func(p position) bool {
+			return p.takes(bound.value) && needed[p.booking.topic] != nil && likenessOf(p) != likenessOf(group[0])
+		})
+		if !keepsCap || !s.passes(bookingsOf(group)...) {
+			continue
+		}
+
+		for _, p := range group {
+			l.put(p.booking)
+			delete(needed, p.booking.topic)
+		}
+	}
+	return needed
+}
+
+// sharingWith returns the largest existing topic that a cap does not edit, but that has a retention which the cap
+// lowers on other topics. They may all get it from one default, and lowering that would delete records.
+func (l *Ledger) sharingWith(capped []assignment, edits map[*topic]*booking) *position {
+	var key string
+	lowered := map[string]bool{}
+	for _, a := range capped {
+		if _, isRetention := localKeys[a.key]; isRetention {
+			key, lowered[a.booking.state.Settings[a.key]] = a.key, true
 		}
 	}
 
-	r.options = []option{only}
-	return r
+	sharing := l.ranked(func(b *booking) int64 {
+		t := b.topic
+		keepsRecords := t.exists && !b.change.Deletes && !t.Bounds.CompactsOnly && l.cluster.Counts(t.name)
+		if !keepsRecords || edits[t] != nil || !lowered[b.state.Settings[key]] {
+			return 0
+		}
+		return max(t.Stored.Bytes, 1)
+	})
+	if len(sharing) == 0 {
+		return nil
+	}
+	return &position{booking: sharing[0], dial: capped[0].dial, key: key}
 }

@@ -37,6 +37,8 @@ type Checker struct {
 	// AwaitPlan, unless it is nil, returns when the ledger has the rest of the plan. It is called after a verdict,
 	// before the one full message about it is written. It returns false if Terraform has begun to apply instead.
 	AwaitPlan func() bool
+	// ReadOffsets may be nil. It is called at most once, for the message about an exceeded limit.
+	ReadOffsets OffsetReader
 }
 
 // Check is called after a change of the topic was added. Nothing tells which call of a plan is the last, so the call
@@ -156,12 +158,16 @@ func (c Checker) reportExcess(
 			found.At = "" // Terraform would quote a line of the caller above a text about other topics
 		}
 
-		found = e.explain(found, seen)
-		if seen == wholePlan && c.AwaitPlan != nil && found.Severity == problem.Error {
-			found.Detail += "\n" + notCounted
-		}
-		return found
+		return c.admitGap(e.explain(found, seen), seen)
 	})}
+}
+
+// admitGap ends an error about the whole plan. Terraform does not plan what refers to the resource that gets it.
+func (c Checker) admitGap(found problem.Problem, seen coverage) problem.Problem {
+	if seen == wholePlan && c.AwaitPlan != nil && found.Severity == problem.Error {
+		found.Detail += "\n" + notCounted
+	}
+	return found
 }
 
 // coverage is how much of a plan the ledger has when a message is written. Only a whole plan gets suggested values.
@@ -198,6 +204,10 @@ func (c Checker) withWholePlan(limits []*constraint, explain func(coverage) prob
 	seen := c.awaitPlan()
 	if _, now := mostCritical(limits); now < judged {
 		return soFar
+	}
+
+	if seen == wholePlan {
+		c.Ledger.measureSavings(c.ReadOffsets)
 	}
 	return explain(seen)
 }

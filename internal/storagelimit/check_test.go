@@ -135,7 +135,7 @@ func scenarios() []scenario {
 	idle := small().with("a", topic(3, 1, unlimited, unlimited), 200*mib, 0).edit(func(f *fixture) {
 		f.Offsets["a"] = slices.Repeat([]measurement.Offsets{{Recent: 100, End: 100}}, 3)
 	})
-	add("a shorter retention hides no new replicas", idle, measured, rejected, "Apply the lower retention first",
+	add("a shorter retention hides no new replicas", idle, measured, rejected, "Undo that",
 		change("a", topic(3, 3, 3650*day, unlimited), 0))
 
 	skewed := newFixture(6, 300*mib).with("a", onePartition, 200*mib, hour).edit(func(f *fixture) {
@@ -238,7 +238,7 @@ func TestCheck_SuggestionsPassAndLoseNothing(t *testing.T) {
 	for _, s := range scenarios() {
 		_, problems := s.cluster.plan(s.settings, s.changes...)
 		_, detail := verdict(problems)
-		line := regexp.MustCompile(`To fit, set .*`).FindString(detail)
+		line := regexp.MustCompile(`To fit, change .*`).FindString(detail)
 		if line == "" || len(s.changes) > 1 || s.want != rejected && s.want != tooMany {
 			continue
 		}

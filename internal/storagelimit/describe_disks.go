@@ -135,14 +135,28 @@ func explainWorstCase(found problem.Problem, l *Ledger, on *constraint, seen cov
 	found.Detail = fmt.Sprintf("%s%s%s\nTopic %q contributes the most. %s\n", found.Headline,
 		describePurge(l, on, &on.worst), describeOtherFiles(on), b.topic.name, whyUncertain(l, on, b))
 	if seen == wholePlan {
-		if fix := offering(b, search{ledger: l, limits: l.storage, dials: allDials}.options(b)); fix != nil {
-			found.Detail += l.describeRemedy(fix, on) + "\n"
-		}
+		found.Detail += l.describeWorstCaseRemedy(on, b)
 	}
 
 	found.Detail += "\n" + l.figures(on) + "\n" +
 		on.figure("", "the worst case adds", on.worst.value()-on.expected.value())
 	return found
+}
+
+// describeWorstCaseRemedy returns a line, or "". A warning does not wait for the plan, so it only edits one topic.
+func (l *Ledger) describeWorstCaseRemedy(on *constraint, largest *booking) string {
+	var fix *remedy
+	if l.settings.Enforcement == Strict {
+		fix = l.remedyFor(on)
+	}
+	if fix == nil {
+		fix = offering(largest, search{ledger: l, limits: l.storage, dials: allDials}.options(largest))
+	}
+
+	if fix == nil {
+		return ""
+	}
+	return l.describeRemedy(fix, on) + "\n"
 }
 
 // uncertainty is how far the worst case exceeds the expected size.

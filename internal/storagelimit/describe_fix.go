@@ -111,42 +111,23 @@ func (c *constraint) describeExcess() string {
 	}
 }
 
-// describeFreeing names the topics that the plan deletes or shrinks, or returns "". It does not say whether that would
-// be enough, because only the next plan can measure what Kafka has freed.
+// describeFreeing names the topics that the plan deletes or shrinks, if that should be enough. It promises nothing,
+// because only the next plan can measure what Kafka has freed.
 func (e excess) describeFreeing() string {
-	l := e.ledger
-	holders := func(frees func(*booking) bool) []*booking {
-		return l.ranked(func(b *booking) int64 {
-			if !b.topic.exists || !frees(b) || b.demand.on(e.on).grows() {
-				return 0
-			}
-			return e.on.heldBy(b)
-		})
+	deleted, shrunk := e.freeing()
+	if len(deleted)+len(shrunk) == 0 || !e.fitsOnceFreed(slices.Concat(deleted, shrunk)) {
+		return ""
 	}
 
 	var changes []string
-	if deleted := holders(func(b *booking) bool { return b.change.Deletes }); len(deleted) > 0 {
+	if len(deleted) > 0 {
 		changes = append(changes, "deletes "+nameTopics(deleted))
 	}
-	if shrunk := holders(func(b *booking) bool { return l.shrinks(b, e.on) }); len(shrunk) > 0 {
+	if len(shrunk) > 0 {
 		changes = append(changes, "shrinks "+nameTopics(shrunk))
 	}
-	if changes == nil {
-		return ""
-	}
-	return fmt.Sprintf("This plan also %s. Apply that first: in this plan, it frees no room.\n",
-		strings.Join(changes, ", and "))
-}
-
-// shrinks reports whether the planned settings of an existing topic need less of a constraint.
-func (l *Ledger) shrinks(b *booking, on *constraint) bool {
-	if len(b.change.States) == 0 {
-		return false
-	}
-
-	before, after := b.topic.Bounds, l.cluster.BoundsOf(b.finalState())
-	hasFewerReplicas := on.kind != partitionCount && after.Replicas < before.Replicas
-	return hasFewerReplicas || on.isStorage() && before.RetainsMoreThan(after)
+	return fmt.Sprintf("This plan also %s, which frees no room in the same plan. You can apply only that first, and "+
+		"plan again once Kafka has freed the room.\n", strings.Join(changes, ", and "))
 }
 
 func describeChanges(b *booking) string { return strings.Join(changesOf(b), " and ") }

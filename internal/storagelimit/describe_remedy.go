@@ -16,28 +16,37 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// describeRemedy words the remedy for a constraint.
+// describeRemedy words the remedy for a constraint. A value and the topics that take it are always in one sentence,
+// because the sentences before it name other topics.
 func (l *Ledger) describeRemedy(r *remedy, on *constraint) string {
 	switch r.action {
 	case editTopic:
-		return "To fit, set " + l.describeOptions(r.options) + "."
+		return fmt.Sprintf("To fit, change %s: set %s.", nameTopics(r.topics), l.describeOptions(r.options))
 	case capTopics:
-		return describeCap(r)
-	case limitSize:
-		text := "Set the size limit that it needs, at most " + l.describeOptions(r.options) + "."
-		if r.topics[0].topic.exists && r.options[0].assignments[0].key == topicconfig.RetentionBytes {
-			text += " Kafka then deletes the oldest records of any partition that is larger."
-		}
-		return text
-	case shrinkSegments:
-		return fmt.Sprintf("Lower %q, %q and %q, or %s.",
-			r.considered[0].key, topicconfig.SegmentBytes, topicconfig.SegmentIndexBytes, l.howToMakeRoom(on))
+		return "To fit, set " + describeCap(r) + "." + describeExceptions(r)
+	case limitSizes:
+		return l.describeSizeLimits(r)
 	case undoChanges:
 		return fmt.Sprintf("%s Undo that, or %s.", describeGrowth(r.topics), l.howToMakeRoom(on))
 	default:
-		return "New replicas copy the whole log before retention shortens it. Apply the lower retention " +
-			"first, and raise replication_factor once Kafka has deleted the old segments."
+		return fmt.Sprintf("New replicas copy the whole log before retention shortens it. Apply the lower retention "+
+			"of %s first, and plan its higher replication_factor once Kafka has deleted the old segments.",
+			nameTopics(r.topics))
 	}
+}
+
+// describeSizeLimits names the largest value that fits. Only a topic's owner knows how much less is enough.
+func (l *Ledger) describeSizeLimits(r *remedy) string {
+	if len(r.topics) > 1 {
+		return "Set the size limit that each topic needs, at most " + describeCap(r) + "."
+	}
+
+	text := fmt.Sprintf("Set the size limit that %s needs, at most %s.",
+		nameTopics(r.topics), l.describeOptions(r.options))
+	if r.topics[0].topic.exists && r.options[0].assignments[0].key == topicconfig.RetentionBytes {
+		text += " Kafka then deletes the oldest records of any partition that is larger."
+	}
+	return text
 }
 
 // describeOptions lists the alternatives of a single topic.
@@ -69,19 +78,26 @@ func (l *Ledger) describeFillTime(a assignment) string {
 	return ", which this rate fills in " + units.FormatDuration(max(keptMs-keptMs%unit, unit))
 }
 
-// describeCap has one clause for each way to write the setting. It also names the topics that must not get the value.
+// describeCap has one clause for each way to write the setting.
 func describeCap(r *remedy) string {
 	var clauses []string
 	for _, group := range groupBy(r.options[0].assignments, assignment.name) {
 		clauses = append(clauses, group[0].write("")+" on "+describeCapped(r, group))
 	}
+	return strings.Join(clauses, ", and ")
+}
 
-	text := "To fit, set " + strings.Join(clauses, ", and ") + "."
+// describeExceptions names the topics that must not get the value of a cap.
+func describeExceptions(r *remedy) (text string) {
 	for _, group := range groupBy(r.reverted, position.name) {
 		text += fmt.Sprintf(" Keep today's higher %s on %s.", group[0].name(), nameTopics(bookingsOf(group)))
 	}
 	if len(r.spared) > 0 {
 		text += " Leave " + nameTopics(r.spared) + " as planned."
+	}
+	if p := r.sharing; p != nil {
+		text += fmt.Sprintf(" Do not lower %s on existing topics such as %q, or in a default that they use: that "+
+			"deletes records.", p.name(), p.booking.topic.name)
 	}
 	return text
 }
@@ -89,7 +105,8 @@ func describeCap(r *remedy) string {
 // describeCapped names the topics that take a cap, so that a reader can also find those that the list omits.
 func describeCapped(r *remedy, group []assignment) string {
 	topics, which := bookingsOf(group), "new"
-	if slices.ContainsFunc(topics, func(b *booking) bool { return b.topic.exists }) {
+	hasExisting := slices.ContainsFunc(topics, func(b *booking) bool { return b.topic.exists })
+	if hasExisting {
 		which = "growing"
 	}
 
@@ -98,8 +115,12 @@ func describeCapped(r *remedy, group []assignment) string {
 		return nameTopics(topics)
 	case isLocal(group[0].key):
 		which += " tiered"
-	case slices.ContainsFunc(r.considered, func(p position) bool { return isLocal(p.key) }):
+	case r.hasTiered:
 		which += " untiered"
+	}
+
+	if slices.ContainsFunc(r.spared, func(b *booking) bool { return hasExisting || !b.topic.exists }) {
+		return fmt.Sprintf("%d of the %s topics that exceed it: %s", len(topics), which, listTopics(topics))
 	}
 	return fmt.Sprintf("the %d %s topics that exceed it: %s", len(topics), which, listTopics(topics))
 }
@@ -108,7 +129,7 @@ func describeCapped(r *remedy, group []assignment) string {
 func describeGrowth(topics []*booking) string {
 	switch changes := describeChanges(topics[0]); {
 	case len(topics) == 1:
-		return fmt.Sprintf("It grows because the plan sets %s.", changes)
+		return fmt.Sprintf("Topic %s grows because the plan sets %s.", listTopics(topics), changes)
 	case len(groupBy(topics, describeChanges)) == 1:
 		return fmt.Sprintf("The plan sets %s on %d topics: %s.", changes, len(topics), listTopics(topics))
 	}

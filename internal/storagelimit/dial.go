@@ -23,7 +23,11 @@ const (
 	timeDial dial = iota
 	sizeDial
 	partitionDial
+	segmentDial
 )
+
+// costsNothing reports whether a topic keeps the same records with a lower value.
+func (d dial) costsNothing() bool { return d == segmentDial }
 
 // partitionsKey stands for the number of partitions among the keys of Kafka's settings.
 const partitionsKey = "partitions"
@@ -46,6 +50,8 @@ func (d dial) read(b plan.Bounds) int64 {
 	switch {
 	case d == partitionDial:
 		return b.Partitions
+	case d == segmentDial:
+		return b.Rules.SegmentBytes
 	case d == sizeDial && !b.HasSizeLimit():
 		return noLimit
 	case d == sizeDial:
@@ -59,11 +65,13 @@ func (d dial) read(b plan.Bounds) int64 {
 }
 
 // roundDown returns whole hours, or whole days above two. A size keeps its four highest bits, which gives values such
-// as 13 GiB or 6.5 MiB.
+// as 13 GiB or 6.5 MiB, and a segment is a power of two.
 func (d dial) roundDown(value int64) int64 {
 	switch {
 	case d == partitionDial:
 		return value
+	case d == segmentDial:
+		return 1 << bits.Len64(uint64(value)) >> 1
 	case d == sizeDial:
 		dropped := max(0, bits.Len64(uint64(value))-4)
 		return value >> dropped << dropped
@@ -95,6 +103,8 @@ type position struct {
 	key string
 	// today is 0 for a new topic, and most is the highest value below the planned one that a message may name.
 	today, planned, most int64
+	// floor is the lowest value that a message may name, if today's is not what decides that.
+	floor int64
 }
 
 // positionOn returns false if the topic has no setting for the dial, or if lowering it is pointless.
@@ -121,6 +131,9 @@ func (l *Ledger) positionOn(d dial, b *booking) (position, bool) {
 		// Without a size limit, fewer partitions only save parts of segments, unless the service waits for full ones.
 		saves := bounds.HasSizeLimit() || bounds.Cleanup.KeepsActiveSegment || b.reserved > 0
 		p.key, p.most, ok = partitionsKey, noLimit, saves || exceededBy(b, partitionCount, replicaCount) != nil
+	case segmentDial:
+		p.key = topicconfig.SegmentBytes
+		p.floor, p.most, ok = l.smallerSegments(b, state)
 	}
 
 	p.today, p.most = b.topic.valueOf(d, p.key), min(p.most, p.planned-1)
@@ -133,7 +146,7 @@ func (p position) least() int64 {
 	if p.today > 0 && len(changesOf(p.booking)) > 1 {
 		return p.today
 	}
-	return p.today + 1
+	return max(p.today+1, p.floor)
 }
 
 func timeKeyOf(b plan.Bounds) string {
@@ -170,7 +183,7 @@ func (l *Ledger) allows(p position, value int64) bool {
 		return state.Settings.IsTiered() && err == nil && local > value
 	})
 	_, isAllowed := l.cluster.Platform.Suggestion(l.cluster.StorageOf(p.booking.state), p.key, value)
-	return isAllowed && value <= p.most && !keepsMoreLocally
+	return isAllowed && p.floor <= value && value <= p.most && !keepsMoreLocally
 }
 
 // edited is a topic whose configuration has another value for one key. A state that the topic only passes through

@@ -44,7 +44,7 @@ func diskScenarios() []scenario {
 		f.Brokers[0].Rack, f.Brokers[1].Rack, f.Brokers[2].Rack = "a", "b", "a"
 	}), measured, rejected, "fill broker 1", change("a", week(1, 2), 0))
 	add("new replicas copy the old log", disks().idle("a", week(3, 1), 79*mib), measured, rejected,
-		"Apply the lower retention first", change("a", kept(3, 3, 7*day, 20*mib), 0))
+		`lower retention of topic "a" first`, change("a", kept(3, 3, 7*day, 20*mib), 0))
 
 	largerFollower := disks().idle("a", week(1, 2), 10*mib).edit(func(f *fixture) {
 		f.Disks.Dirs[1].Replicas[measurement.Partition{Topic: "a"}] += 154 * mib

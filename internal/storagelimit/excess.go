@@ -22,12 +22,18 @@ type excess struct {
 	// growers are the topics that add to it, the one that adds most first, and added is their sum.
 	growers []*booking
 	added   int64
+	// isWorstCase is set if only the worst case is too much, which is then what the topics add.
+	isWorstCase bool
 }
 
-// excessOf explains the most critical of some limits, which must be exceeded by changes or by declared rates.
+// excessOf explains the most critical of some limits, of which one must not be within its limit.
 func (l *Ledger) excessOf(limits []*constraint) excess {
-	on, _ := mostCritical(limits)
-	e := excess{ledger: l, on: on, limits: limits, added: l.addedTo(on)}
+	on, judged := mostCritical(limits)
+	e := excess{ledger: l, on: on, limits: limits, added: l.addedTo(on), isWorstCase: judged == mayRunOut}
+	if e.isWorstCase {
+		e.added = saturating.Add(e.added, on.worst.value()-on.expected.value())
+	}
+
 	e.growers = l.ranked(func(b *booking) int64 {
 		if own := b.demand.on(on); own.grows() || own.reason == declared {
 			return max(e.addedBy(b), 1)
@@ -51,7 +57,12 @@ func (l *Ledger) growersOn(limits []*constraint) []*booking {
 
 // addedBy includes what a higher declared rate adds.
 func (e excess) addedBy(b *booking) int64 {
-	return saturating.Add(b.demand.on(e.on).added, e.ledger.raisedBy(b, e.on))
+	own := b.demand.on(e.on)
+	added := saturating.Add(own.added, e.ledger.raisedBy(b, e.on))
+	if e.isWorstCase {
+		return saturating.Add(added, own.uncertainty())
+	}
+	return added
 }
 
 // addedTo is what messages attribute to the plan. The verdict counts less, because it does not reject a higher rate.

@@ -65,8 +65,8 @@ func TestExcess_IsTheSameInAnyOrderAndItsFixPasses(t *testing.T) {
 		capacity(6*gib, 85), measured, {MaxPartitions: 80}, {MaxReplicasPerBroker: 27},
 	}
 	enforcements := []storagelimit.Enforcement{storagelimit.Error, storagelimit.Warn, storagelimit.Strict}
-	fix := regexp.MustCompile(`(?s)[Tt]opic "(\w+)".*To fit, set ([^\n]*)`)
-	capFix := regexp.MustCompile(`To fit, set ([^\n]*?) on (?:the \d+|topics?) `)
+	fix := regexp.MustCompile(`To fit, change topic "(\w+)": set ([^\n]*)`)
+	capFix := regexp.MustCompile(`To fit, set ([^\n]*?) on (?:the \d+|\d+ of|topics?) `)
 
 	cases, followed := casesOr(t, 120), 0
 	for seed := range cases {
@@ -152,7 +152,7 @@ func TestExcess_OnlyARejectionWaits(t *testing.T) {
 			f.afterFirstWrite = afterFirstWrite
 			f.plan(s.settings, s.changes...)
 
-			needsPlan := strings.HasSuffix(s.want, "limit exceeded") || s.want == unbounded && f.Platform.HasDisks
+			needsPlan := strings.HasSuffix(s.want, "limit exceeded") || s.want == unbounded
 			if f.hasWaited != (needsPlan && !afterFirstWrite) {
 				t.Errorf("%s, after the first write %t: waited %t", s.name, afterFirstWrite, f.hasWaited)
 			}

@@ -206,7 +206,7 @@ func (f *fixture) plan(
 	ledger := storagelimit.NewLedger(&f.Cluster, settings, measurements)
 	checker := storagelimit.Checker{
 		Ledger: ledger, Enforcement: settings.Enforcement, AfterFirstWrite: f.afterFirstWrite,
-		Repeats: &problem.Repeats{},
+		Repeats: &problem.Repeats{}, ReadOffsets: f.offsetsSince,
 	}
 
 	var problems []problem.Problem
@@ -229,6 +229,21 @@ func (f *fixture) plan(
 	}
 	planRest()
 	return ledger, problems
+}
+
+// offsetsSince assumes that the records of each partition are spread evenly over their age.
+func (f *fixture) offsetsSince(ageMsByTopic map[string]int64) measurement.Logs {
+	logs := measurement.Logs{}
+	for name, ageMs := range ageMsByTopic {
+		for _, at := range f.Offsets[name] {
+			at.Recent = 0
+			if ageMs < at.OldestAgeMs {
+				at.Recent = at.End - at.End*ageMs/at.OldestAgeMs
+			}
+			logs[name] = append(logs[name], at)
+		}
+	}
+	return logs
 }
 
 // health runs the nightly check.

@@ -28,6 +28,8 @@ type Ledger struct {
 	// averageTopicBytes is what one replica of all partitions of a topic stores on average.
 	averageTopicBytes int64
 	gaps              []Gap
+	// kept is nil until a message needs to know which records survive a shorter retention.
+	kept measurement.Logs
 
 	bookings map[string]*booking
 	pool     topicconfig.Pool[string]

@@ -24,9 +24,10 @@ type remedy struct {
 	reverted []position
 	// spared topics stay as planned, although they exceed the value.
 	spared []*booking
-	// considered are the topics for which the cap was searched, and areAll is set if no other topic grows.
-	considered []position
-	areAll     bool
+	// sharing is an existing topic that has a value which the cap lowers elsewhere, or nil.
+	sharing *position
+	// areAll is set if the cap was searched for all topics that grow, and hasTiered if some of those are tiered.
+	areAll, hasTiered bool
 }
 
 // action is what a remedy asks for.
@@ -35,8 +36,7 @@ type action int
 const (
 	editTopic action = iota
 	capTopics
-	limitSize // of a topic that has no size limit
-	shrinkSegments
+	limitSizes // of topics that have no size limit
 	undoChanges
 	lowerRetentionFirst // is the only one that is not booked
 )
@@ -74,18 +74,13 @@ func (l *Ledger) limitGroups() [][]*constraint {
 	return [][]*constraint{{l.partitions}, l.replicas.all, l.storage}
 }
 
-func isExceeded(limits []*constraint) bool {
-	_, status := mostCritical(limits)
-	return status >= declaredAboveLimit
-}
-
-// remedyFor returns the fix for one exceeded constraint, or nil.
+// remedyFor returns the fix for one constraint that the settings do not accept, or nil.
 //
 // A plan can have an error for each group of limits. Their fixes must pass together, and never name two values for one
 // setting. Each is therefore searched with the earlier ones booked, and only the first may change partitions or
 // undo changes. If that leaves an error without a fix, all of them get one that does either.
 func (l *Ledger) remedyFor(on *constraint) *remedy {
-	groups := slices.DeleteFunc(l.limitGroups(), func(limits []*constraint) bool { return !isExceeded(limits) })
+	groups := slices.DeleteFunc(l.limitGroups(), l.settings.accepts)
 	own := slices.IndexFunc(groups, func(limits []*constraint) bool { return slices.Contains(limits, on) })
 
 	remedies := l.remediesInTurn(groups)
@@ -103,17 +98,17 @@ func (l *Ledger) remediesInTurn(groups [][]*constraint) []*remedy {
 	remedies := make([]*remedy, len(groups))
 	var last *remedy
 	for i, limits := range groups {
-		if !isExceeded(limits) {
+		if l.settings.accepts(limits) {
 			remedies[i] = last
 			continue
 		}
 
 		s := search{ledger: l, limits: limits, dials: allDials}
 		if last != nil {
-			s.dials, s.followsRemedy = []dial{timeDial, sizeDial}, true
+			s.dials, s.followsRemedy = []dial{segmentDial, timeDial, sizeDial}, true
 		}
 		for j, others := range groups {
-			if j != i && isExceeded(others) {
+			if j != i && !l.settings.accepts(others) {
 				s.ignored = append(s.ignored, others...)
 			}
 		}
@@ -136,11 +131,11 @@ const (
 
 func (f fraction) of(amount int64) int64 { return amount / int64(f) }
 
-// gentlestRemedy tries the remedies in the order that the guide describes. It returns nil if none passes.
+// gentlestRemedy tries the remedies in the order that the reference describes. It returns nil if none passes.
 func (e excess) gentlestRemedy(s search) *remedy {
 	s.acceptsWarning = true
 	one := e.singleOut(s)
-	if one.topic != nil && e.on.isStorage() && e.ledger.copiesWhatItDeletes(one.topic) {
+	if one.topic != nil && e.fitsInTwoSteps(one.topic) {
 		return &remedy{action: lowerRetentionFirst, topics: []*booking{one.topic}}
 	}
 
@@ -155,8 +150,7 @@ func (e excess) gentlestRemedy(s search) *remedy {
 	}
 
 	if one.topic != nil && e.isMostOfPlan(e.addedBy(one.topic)) {
-		anyOption := func(option) bool { return true }
-		if found := cmp.Or(e.offer(one, anyOption), e.shrinkSegments(s, one.topic)); found != nil {
+		if found := e.offer(one, func(option) bool { return true }); found != nil {
 			return found
 		}
 	}
@@ -174,7 +168,7 @@ func (e excess) singleOut(s search) single {
 	l := e.ledger
 	i := slices.IndexFunc(e.growers, func(b *booking) bool {
 		defer l.try(l.undone(b))()
-		return !isExceeded(s.limits)
+		return l.settings.accepts(s.limits)
 	})
 	if i < 0 {
 		return single{}
@@ -195,8 +189,9 @@ func (e excess) hasEqual(b *booking) bool {
 // keeping offers the options that leave a topic a share of its growth, and of the value that it has asked for.
 func (e excess) keeping(kept fraction, one single) *remedy {
 	return e.offer(one, func(o option) bool {
-		keepsValue := o.assignments[0].keeps(kept) || e.isMostOfPlan(e.addedBy(one.topic))
-		return keepsValue && e.isFair(kept, o.edits...)
+		first := o.assignments[0]
+		keepsValue := first.keeps(kept) || e.isMostOfPlan(e.addedBy(one.topic))
+		return first.dial.costsNothing() || keepsValue && e.isFair(kept, o.edits...)
 	})
 }
 
@@ -236,18 +231,6 @@ func (e excess) isFair(kept fraction, edits ...*booking) bool {
 	}
 
 	return after >= kept.of(before) || e.isMostOfPlan(before) && after >= min(quarter.of(before), largestOther)
-}
-
-// shrinkSegments is for a new topic whose segments alone are too large.
-func (e excess) shrinkSegments(s search, b *booking) *remedy {
-	key, edit := e.ledger.withTinySegments(b)
-	if edit == nil || !slices.Contains(s.dials, sizeDial) || !s.passes(edit) {
-		return nil
-	}
-
-	return &remedy{
-		action: shrinkSegments, topics: []*booking{b}, edits: []*booking{edit}, considered: []position{{key: key}},
-	}
 }
 
 // undo takes back one change on all existing topics that have it, or else the changes of all existing topics. A plan

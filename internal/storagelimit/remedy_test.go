@@ -34,7 +34,7 @@ func remedyScenarios() (all []scenario) {
 	add("equal topics share a small cut", disks(), measured, `(8 days) on the 10 new topics`,
 		several("t", 10, timed(9), rate/10))
 	add("the largest of several keeps half", disks(), measured,
-		`adds the most: 2.9 GiB. To fit, set "retention.ms" = "864000000" (10 days)`,
+		`adds the most: 2.9 GiB. To fit, change topic "large": set "retention.ms" = "864000000" (10 days)`,
 		one("large", timed(15), rate/5), several("t", 10, timed(13), rate/20))
 	add("two topics dwarf the rest", disks(), measured, `(4 days) on topics "t0" and "t1".`,
 		several("t", 2, timed(30), rate), several("small", 3, timed(30), rate/1000))
@@ -57,7 +57,7 @@ func remedyScenarios() (all []scenario) {
 		several("t", 4, timed(7), rate), one("longer", timed(7), 0), one("shorter", topic(3, 2, 8*day, unlimited), 0))
 
 	wider := disks().with("t", timed(7), 8000*mib, 7*day)
-	add("one of two changes is taken back", wider, measured, `To fit, set "retention.ms" = "604800000" (7 days).`,
+	add("one of two changes is taken back", wider, measured, `"t": set "retention.ms" = "604800000" (7 days).`,
 		one("t", topic(6, 1, 30*day, unlimited), 0))
 
 	tiered := topic(3, 1, 90*day, unlimited, "remote.storage.enable=true", fmt.Sprint("local.retention.ms=", 7*day))
@@ -66,14 +66,39 @@ func remedyScenarios() (all []scenario) {
 		several("a", 2, timed(7), rate), several("b", 2, tiered, rate))
 
 	// The topic is created before its second resource makes it tiered.
-	add("a total retention stays above the local one", disks(), measured, `To fit, set "retention.bytes"`,
+	add("a total retention stays above the local one", disks(), measured, `"t": set "retention.bytes"`,
 		[]storagelimit.Proposal{{
 			Topic: "t", DeclaredRate: 2 * rate, HasTierResource: true, States: []plan.State{timed(90), tiered},
 		}})
 
+	// Each disk has two partitions of 7 days at 500 MiB, and is 68% full. A third replica of 5 days makes that 73%, and
+	// one of 6 days 88%.
+	copied := func() *fixture { return disks().with("t", topic(3, 2, 7*day, unlimited), 3500*mib, 7*day) }
+	add("more replicas fit after a shorter retention", copied(), measured, `lower retention of topic "t" first`,
+		one("t", topic(3, 3, 5*day, unlimited), 0))
+	add("more replicas do not fit after it either", copied(), measured, "Undo that",
+		one("t", topic(3, 3, 6*day, unlimited), 0))
+
+	forever := topic(3, 1, unlimited, unlimited)
+	unbounded := func(name string, f *fixture, want string, changes ...[]storagelimit.Proposal) {
+		all = append(all, scenario{name, f, capacity(30*gib, 85), slices.Concat(changes...), unbounded, want})
+	}
+	unbounded("one size limit fits several topics", disks(), `(1.6 GiB) on topics "t0", "t1", "t2" and "t3".`,
+		several("t", 4, forever, 0))
+	unbounded("an existing topic shares no size limit", disks().idle("old", forever, gib),
+		`on topics "t0" and "t1".`+"\nGive existing topic \"old\" a size limit above",
+		several("t", 2, forever, 0), one("old", topic(6, 1, unlimited, unlimited), 0))
+
+	// 90 partitions have 1 GiB of records in total, and each also fills a segment of 512 MiB.
+	wide := topic(90, 1, 8*hour, unlimited, fmt.Sprint("segment.bytes=", 512*mib), "segment.ms=31536000000",
+		"segment.index.bytes=10485760")
+	add("smaller segments come first", disks(), measured, `"t": set "segment.bytes" = "16777216"`, one("t", wide, rate))
+	add("equal topics get the same segments", disks(), measured, `"segment.bytes" = "16777216" (16.0 MiB) on the 2 new`,
+		several("t", 2, wide, rate))
+
 	both := capacity(30*gib, 85)
 	both.MaxPartitions = 40
-	add("two errors agree on the partitions", disks(), both, "To fit, set partitions = 25.",
+	add("two errors agree on the partitions", disks(), both, `"t": set partitions = 25.`,
 		one("t", topic(50, 1, day, unlimited, "cleanup.policy=compact"), 0))
 	return all
 }

@@ -29,7 +29,7 @@ type search struct {
 }
 
 // allDials are in the order in which they are tried for many topics.
-var allDials = []dial{timeDial, sizeDial, partitionDial}
+var allDials = []dial{segmentDial, timeDial, sizeDial, partitionDial}
 
 // try books some edits, and returns the function that takes them back.
 func (l *Ledger) try(edits ...*booking) (restore func()) {
@@ -100,6 +100,9 @@ func (s search) highestBound(positions []position, least int64) (upperBound, boo
 		return upperBound{}, false
 	}
 	low, _ := slices.BinarySearch(values, values[tight]-values[tight]/4)
+	if d.costsNothing() {
+		low = 0
+	}
 	i, _ := highestIndex(s, int64(low), tight)
 
 	bound := upperBound{value: values[max(i, int64(low))]}
@@ -110,12 +113,13 @@ func (s search) highestBound(positions []position, least int64) (upperBound, boo
 	return bound, !isForbidden && s.withoutMargin().passes(bound.edits...)
 }
 
-// withRoomForOthers is what must fit before a value is suggested: a first size limit leaves a fifth of the room.
+// withRoomForOthers is what must fit before a value is suggested: first size limits leave a fifth of the room.
 func withRoomForOthers(positions []position, value int64) int64 {
-	if p := positions[0]; len(positions) == 1 && p.dial == sizeDial && p.planned == noLimit {
-		return min(saturating.Add(value, value/4), noLimit-1)
+	hasLimit := func(p position) bool { return p.planned != noLimit }
+	if positions[0].dial != sizeDial || slices.ContainsFunc(positions, hasLimit) {
+		return value
 	}
-	return value
+	return min(saturating.Add(value, value/4), noLimit-1)
 }
 
 // takes reports whether a bound becomes the topic's value.

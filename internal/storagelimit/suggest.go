@@ -4,8 +4,11 @@
 package storagelimit
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
@@ -16,7 +19,7 @@ func (s search) options(b *booking) (options []option) {
 		return nil
 	}
 
-	for _, d := range []dial{partitionDial, timeDial, sizeDial} {
+	for _, d := range []dial{segmentDial, partitionDial, timeDial, sizeDial} {
 		if !slices.Contains(s.dials, d) {
 			continue
 		}
@@ -46,12 +49,14 @@ func (s search) lowered(d dial, b *booking) (option, bool) {
 	return s.optionAt(p)
 }
 
-func (s search) optionAt(p position) (option, bool) {
-	bound, ok := s.highestBound([]position{p}, 1)
-	if !ok {
-		return option{}, false
+// optionAt gives some topics the highest value with which they all fit.
+func (s search) optionAt(positions ...position) (option, bool) {
+	bound, ok := s.highestBound(positions, 1)
+	found := option{edits: bound.edits}
+	for _, p := range positions {
+		found.assignments = append(found.assignments, assignment{p, bound.value})
 	}
-	return option{assignments: []assignment{{p, bound.value}}, edits: bound.edits}, true
+	return found, ok
 }
 
 // morePartitions spreads the same data evenly over all disks.
@@ -84,25 +89,50 @@ func (s search) morePartitions(b *booking) (option, bool) {
 	return both, p.takes(bytes) && l.allows(p, bytes) && s.passes(both.edits...)
 }
 
-// withTinySegments returns the key of a new topic's size limit, and the edit that makes that limit, its segments and
-// its indexes very small. The edit is nil if they cannot be set.
-func (l *Ledger) withTinySegments(b *booking) (key string, edit *booking) {
-	const mebibyte = 1 << 20
+// smallestSegment is the least that a message suggests for segment.bytes.
+const smallestSegment = 16 << 20
 
-	p, ok := l.positionOn(sizeDial, b)
-	if !ok || b.topic.exists || !l.cluster.Platform.Allows(l.cluster.StorageOf(b.state), topicconfig.SegmentBytes) {
-		return "", nil
+// smallerSegments returns the range of segment sizes to try. It returns false unless the topic is new, and active
+// segments are most of what it adds. The range has no value that causes avoidable advice, and it ends where the index
+// files of more segments would outweigh the saving.
+func (l *Ledger) smallerSegments(b *booking, state plan.State) (least, most int64, ok bool) {
+	added := func(b *booking) int64 { return l.sumOf(b, func(own load) int64 { return own.added }) }
+	bounds := l.cluster.BoundsOf(state)
+	allActive := saturating.Mul(bounds.Rules.SegmentBytes, bounds.Partitions*bounds.Replicas)
+	if b.topic.exists || allActive <= half.of(added(b)) {
+		return 0, 0, false
 	}
 
-	edit = l.edited(l.edited(b, p.key, mebibyte), topicconfig.SegmentBytes, mebibyte)
-	return p.key, l.edited(edit, topicconfig.SegmentIndexBytes, mebibyte/64)
+	addedWith := map[int64]int64{}
+	sizes := segmentDial.roundValues(smallestSegment, bounds.Rules.SegmentBytes-1)
+	for _, bytes := range sizes {
+		addedWith[bytes] = added(l.edited(b, topicconfig.SegmentBytes, bytes))
+	}
+	if !slices.ContainsFunc(sizes, func(bytes int64) bool { return addedWith[bytes] < half.of(added(b)) }) {
+		return 0, 0, false
+	}
+
+	if sizes = l.quietest(b, state, sizes); len(sizes) == 0 {
+		return 0, 0, false
+	}
+	least = slices.MinFunc(sizes, func(a, b int64) int { return cmp.Compare(addedWith[a], addedWith[b]) })
+	return least, slices.Max(sizes), true
 }
 
-// copiesWhatItDeletes reports whether a change adds replicas and also lowers the retention of stored records.
-func (l *Ledger) copiesWhatItDeletes(b *booking) bool {
-	t, after := b.topic, l.cluster.BoundsOf(b.state)
-	keepsLess := t.Bounds.RetentionMs.Exceeds(after.RetentionMs) ||
-		t.Bounds.RetentionBytes.Exceeds(after.RetentionBytes)
-	copiesRecords := t.exists && t.Stored.ReplicaBytes > 0 && after.Replicas > t.Bounds.Replicas
-	return l.projects() && copiesRecords && keepsLess
+// quietest returns the segment sizes with which a new topic has the fewest problems, and no more than as planned.
+func (l *Ledger) quietest(b *booking, state plan.State, sizes []int64) []int64 {
+	problemsWith := func(settings topicconfig.Settings) int {
+		return len(l.cluster.Check(l.cluster.Diff(nil, plan.TopicSpec{
+			Name: b.topic.name, Partitions: state.Partitions, ReplicationFactor: state.ReplicationFactor,
+			Settings: settings, BytesPerSecond: b.change.DeclaredRate,
+		})))
+	}
+
+	fewest, problems := problemsWith(state.Overrides), map[int64]int{}
+	for _, bytes := range sizes {
+		segment := topicconfig.Settings{topicconfig.SegmentBytes: strconv.FormatInt(bytes, 10)}
+		problems[bytes] = problemsWith(segment.Over(state.Overrides))
+		fewest = min(fewest, problems[bytes])
+	}
+	return slices.DeleteFunc(sizes, func(bytes int64) bool { return problems[bytes] > fewest })
 }

@@ -6,49 +6,92 @@ package storagelimit
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-// rejectUnbounded is for a topic that reserved accounting cannot count. Each such topic gets a full message. Another
-// accounting concerns the whole plan, so only the first of them waits for that, and tries it.
-func (c Checker) rejectUnbounded(b *booking) problem.Problem {
-	l, name := c.Ledger, b.topic.name
-	seen := c.coverage()
+// rejectUnbounded gives one full message to a plan with topics that reserved accounting cannot count.
+func (c Checker) rejectUnbounded(caller *booking) problem.Problem {
+	l := c.Ledger
+	found := problem.Problem{
+		Severity: c.Enforcement.severity(), At: settingOf(caller), Title: titleUnbounded, Bypass: howToOverride,
+	}.OfWholePlan()
+	if !c.Repeats.Claim(c.Subject, found) {
+		found.Brief = fmt.Sprintf("Topic %q has no size limit either. "+problem.SeeOtherError, caller.topic.name)
+		return found
+	}
 
-	var alternative string
-	canMeasure := l.projects() && l.measurements != nil
-	if canMeasure && c.Repeats.Claim(c.Subject, problem.Problem{Cause: "accounting"}) {
-		if seen = c.awaitPlan(); seen == wholePlan && l.fitsIfMeasured() {
-			alternative = "\nThe plan also fits with accounting = \"measured\" in storage_quota."
+	seen := c.awaitPlan()
+	topics := l.ranked(func(b *booking) int64 {
+		if b.unbounded || b.topic == caller.topic { // its other resource may have declared a rate meanwhile
+			return 1
 		}
+		return 0
+	})
+
+	subject, whose := "Topic "+listTopics(topics), "the topic's"
+	if len(topics) > 1 {
+		subject, whose, found.At = fmt.Sprint(len(topics), " topics of this plan"), "each topic's", ""
+	}
+	found.Detail = subject + " could grow beyond any storage limit. " + l.howToBound(topics, seen)
+
+	expires := func(b *booking) bool {
+		_, isBounded := l.cluster.BoundsOf(b.state).RetentionMs.Bounded()
+		return isBounded
+	}
+	if l.projects() && slices.ContainsFunc(topics, expires) {
+		found.Detail += "\nFor time-based retention, set " + whose + " " + topicconfig.Throughput + " instead."
+	}
+	if seen == wholePlan && l.projects() && l.measurements != nil && l.fitsIfMeasured() {
+		found.Detail += "\nThe plan also fits with accounting = \"measured\" in storage_quota."
 	}
 
-	return problem.Problem{
-		Severity: c.Enforcement.severity(), At: settingOf(b), Title: titleUnbounded, Bypass: howToOverride,
-		Detail: fmt.Sprintf("Topic %q could grow beyond any storage limit. %s%s",
-			name, l.howToBound(l.bookings[name], seen), alternative),
+	if len(topics) == 1 {
+		return found
 	}
+	return c.admitGap(found, seen)
 }
 
-// howToBound names the largest size limit that fits. Only the topic's owner knows how much less is enough.
-func (l *Ledger) howToBound(b *booking, seen coverage) string {
-	p, canLimit := l.positionOn(sizeDial, b)
-	p.today = 0 // the message says what a first size limit deletes
-	key := cmp.Or(p.key, topicconfig.RetentionBytes)
+// howToBound names one value that fits all topics. Among several, existing ones get none: it could be far below what
+// they store.
+func (l *Ledger) howToBound(topics []*booking, seen coverage) string {
+	exists := func(b *booking) bool { return b.topic.exists }
+	existing := slices.DeleteFunc(slices.Clone(topics), func(b *booking) bool { return !exists(b) })
+	if len(topics) == 1 || len(existing) == 0 {
+		return l.describeCommonLimit(topics, seen)
+	}
 
-	fix := cmp.Or(correctCapacityUnit(l), fmt.Sprintf("Free storage first, and set %q.", key))
+	text := fmt.Sprintf("Give existing %s a size limit above the largest partition, because a lower one deletes "+
+		"records.", nameTopics(existing))
+	if added := slices.DeleteFunc(slices.Clone(topics), exists); len(added) > 0 {
+		return l.describeCommonLimit(added, seen) + "\n" + text
+	}
+	return text
+}
+
+func (l *Ledger) describeCommonLimit(topics []*booking, seen coverage) string {
+	var positions []position
+	canLimit := true
+	for _, b := range topics {
+		p, ok := l.positionOn(sizeDial, b)
+		p.today = 0 // the message says what a first size limit deletes
+		positions, canLimit = append(positions, p), canLimit && ok
+	}
+
+	key := cmp.Or(positions[0].key, topicconfig.RetentionBytes)
 	if seen == partOfApply {
-		fix = fmt.Sprintf("Plan again to see which %q fits.", key)
-	} else if found, fits := (search{ledger: l, acceptsWarning: true}).optionAt(p); canLimit && fits {
-		fix = l.describeRemedy(&remedy{action: limitSize, topics: []*booking{b}, options: []option{found}}, l.budget)
+		return fmt.Sprintf("Plan again to see which %q fits on %s.", key, nameTopics(topics))
 	}
 
-	if _, expires := l.cluster.BoundsOf(b.state).RetentionMs.Bounded(); expires && l.projects() {
-		fix += "\nFor time-based retention, set the topic's " + topicconfig.Throughput + " instead."
+	if canLimit {
+		if found, fits := (search{ledger: l, acceptsWarning: true}).optionAt(positions...); fits {
+			fix := &remedy{action: limitSizes, topics: topics, options: []option{found}, edits: found.edits}
+			return l.describeRemedy(fix, l.budget)
+		}
 	}
-	return fix
+	return cmp.Or(correctCapacityUnit(l), fmt.Sprintf("Free storage first, and set %q on %s.", key, nameTopics(topics)))
 }
 
 // fitsIfMeasured reports whether the same changes would pass the storage limit under measured accounting.

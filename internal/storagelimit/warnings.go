@@ -124,19 +124,33 @@ func (c Checker) warnReplicaPlacement(b *booking) []problem.Problem {
 	}
 
 	return c.warnOnce("Broker may exceed the partition limit", b, on, func(found problem.Problem) problem.Problem {
-		if c.isStrict() {
-			c.awaitPlan()
-			if isExceeded(c.Ledger.replicas.all) {
-				return referTo(titlePartitions, found)
-			}
+		explain := func(seen coverage) problem.Problem { return c.explainPlacement(found, b, seen) }
+		if !c.isStrict() {
+			return explain(partOfPlan)
 		}
-
-		found.Headline = fmt.Sprintf("Kafka places topic %q without regard to the replicas that a broker already has, "+
-			"so %s may end up with %s replicas, although max_replicas_per_broker is %s.",
-			b.topic.name, on, on.format(on.worst.value()), on.format(on.limit))
-		found.Detail = found.Headline + "\nUse fewer partitions, or reassign replicas after the apply."
-		return found
+		return c.withWholePlan(c.Ledger.replicas.all, explain)
 	})
+}
+
+func (c Checker) explainPlacement(found problem.Problem, b *booking, seen coverage) problem.Problem {
+	l := c.Ledger
+	on, now := mostCritical(l.replicas.all)
+	if now == exceeded {
+		return referTo(titlePartitions, found)
+	}
+
+	found.Headline = fmt.Sprintf("Kafka places topic %q without regard to the replicas that a broker already has, "+
+		"so %s may end up with %s replicas, although max_replicas_per_broker is %s.",
+		b.topic.name, on, on.format(on.worst.value()), on.format(on.limit))
+	found.Detail = found.Headline + "\nUse fewer partitions, or reassign replicas after the apply."
+	if seen != wholePlan {
+		return found
+	}
+
+	if fix := l.remedyFor(on); fix != nil { // the fixes of other errors rely on it
+		found.Detail += "\n" + l.describeRemedy(fix, on)
+	}
+	return found
 }
 
 // warnUnknownGrowth warns about an existing topic without a size limit that grows by an unknown amount.

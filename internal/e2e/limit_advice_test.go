@@ -1,0 +1,111 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package e2e_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+// Unless a test says otherwise, the cluster is the sandbox: each disk of 1,024 GiB holds 600, and may hold 870. Topic
+// "orders" has 216 GiB in 7 days, "payments" 93 GiB in 30 days, and "logs" 291 GiB in 7 days.
+
+func newTopic(name string, rate, partitions, days int64) bulkPlan {
+	values := topicValues{"partitions": partitions, "replication_factor": 3, retentionMs: days * dayMs}
+	return bulkPlan{{name: name, group: name, rate: rate, planned: values}}
+}
+
+func existingTopic(name string, partitions, days int64) bulkPlan {
+	return newTopic(name, 0, partitions, days).changed(nil)
+}
+
+// adoptingSandbox manages some existing topics.
+func adoptingSandbox(t *testing.T, existing bulkPlan, quota ...string) *tftest.Workspace {
+	t.Helper()
+	w := limitedWorkspace(t, sandboxCluster(t), "kafka", quota...)
+	w.ApplyConfig(existing.String())
+	return w
+}
+
+// 500 KiB/s for 7 days are 288 GiB and 12 segments. Two days of "payments" are only 6 GiB, but 6 of "orders" are 180.
+func TestAdvice_NamesWhatThePlanFreesIfThatIsEnough(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	payments, orders := existingTopic("payments", 6, 30), existingTopic("orders", 12, 7)
+	w := adoptingSandbox(t, slices.Concat(payments, orders))
+	const valueForClicks = `To fit, change topic "clicks": set "retention.ms" = `
+	with := func(rate int64, others ...bulkPlan) string {
+		return slices.Concat(append(others, newTopic("clicks", rate, 12, 7))...).String()
+	}
+
+	trimmed, cut := payments.changed(topicValues{retentionMs: 28 * dayMs}), orders.changed(topicValues{retentionMs: dayMs})
+	got := expectRejection(w, with(500<<10, trimmed, orders), 2, valueForClicks)
+	tftest.Result{Text: got.Detail}.Omits(t, "shrinks", "first")
+	got = expectRejection(w, with(800<<10, orders), 1, valueForClicks)
+	tftest.Result{Text: got.Detail}.Omits(t, "deletes", "first")
+
+	expectRejection(w, with(500<<10, orders), 1, `This plan also deletes topic "payments"`, valueForClicks)
+	expectRejection(w, with(500<<10, payments, cut), 2, `This plan also shrinks topic "orders"`, valueForClicks)
+}
+
+func TestAdvice_SparesADefaultThatExistingTopicsShare(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	w := limitedWorkspace(t, sandboxCluster(t), "kafka")
+
+	planned := equalTopics("t", 6, 120<<10, weekly())
+	expectEditPasses(w, planned, expectRejection(w, planned.String(), 6, "(4 days) on the 6 new topics",
+		`Do not lower "retention.ms" on existing topics such as "logs", or in a default that they use`))
+
+	longer := equalTopics("t", 6, 120<<10, weekly().with(topicValues{retentionMs: 9 * dayMs}))
+	tftest.Result{Text: expectRejection(w, longer.String(), 6).Detail}.Omits(t, "Do not lower")
+}
+
+func TestAdvice_CapsOnlyTheTopicsThatMatter(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	twoWeeks := weekly().with(topicValues{retentionMs: 14 * dayMs})
+	busy := equalTopics("busy", 8, 60<<10, twoWeeks)
+
+	for name, test := range map[string]struct {
+		planned bulkPlan
+		want    []string
+	}{
+		"a tiny topic is spared": {
+			slices.Concat(busy, newTopic("zaudit", 10, 1, 365)),
+			[]string{`(6 days) on 8 of the new topics that exceed it: "busy0"`, `Leave topic "zaudit" as planned.`},
+		},
+		"the deepest cut is named first": { // 365 days are 39 GiB, and each of the others has 69
+			slices.Concat(busy, newTopic("zaudit", 1300, 1, 365)),
+			[]string{`on the 9 new topics that exceed it: "zaudit", "busy0"`},
+		},
+		"a guess ignores the retention": {
+			slices.Concat(equalTopics("busy", 3, 140<<10, twoWeeks), equalTopics("guessed", 10, 0, twoWeeks)),
+			[]string{`on 3 of the new topics that exceed it: "busy0", "busy1" and "busy2". Leave topics "guessed0"`},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := limitedWorkspace(t, sandboxCluster(t), "kafka")
+			expectEditPasses(w, test.planned, expectRejection(w, test.planned.String(), len(test.planned), test.want...))
+		})
+	}
+}
+
+// A partition gets 2 or 4 KiB/s, so it takes days to fill a segment of 1 GiB. The records are only 169 or 127 GiB.
+func TestAdvice_ShrinksSegmentsBeforeAnythingElse(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	w := tftest.WithProvider(t, providerBlock(sandboxCluster(t).Bootstrap(), "storage_quota {}"))
+
+	for _, planned := range []bulkPlan{newTopic("t", 1<<20, 480, 2), newTopic("t", 768<<10, 200, 2)} {
+		got := expectRejection(w, planned.String(), 1, `To fit, change topic "t": set "segment.bytes" = `)
+		if edits := planned.follow(t, got.Detail); len(edits) > 0 {
+			w.ExpectPlan(edits[0].String())
+		}
+	}
+}
