@@ -50,6 +50,35 @@ func TestReport_AgreesWithTheWarnings(t *testing.T) {
 	})
 }
 
+// Each topic without a rate is guessed to take 1% of a disk, which is 10.24 GiB. The table has the figures without
+// the plan, afterwards and at the peak.
+func TestReport_FiguresIncludeTheGuesses(t *testing.T) {
+	t.Parallel()
+	logs, orders := keptFor("logs", 7, "", ""), keptFor("orders", 7, "", "")
+	guessed := manyTopics("new", 24, "replication_factor = 3\nconfig = { \"retention.ms\" = 604800000 }")
+	const with = "With the guessed sizes, the fullest disk goes from 59% to "
+
+	expectReports(t, logs+orders, "", []reportCase{
+		{ // 601 + 24 × 10.24 GiB
+			name: "only guesses", provider: onDisks, planned: logs + orders + guessed,
+			want: []string{with + "83%", "| 58.7% | 82.7% | 82.7% |"},
+		},
+		{ // "orders" frees 216 GiB, but not before the peak
+			name: "a deletion", provider: onDisks, planned: logs + guessed,
+			want: []string{with + "62%", "| 58.7% | 61.6% | 82.7% |"},
+		},
+		{ // three days and half a segment in each partition are 96 GiB, so "orders" frees 120
+			name: "a saving", provider: onDisks, planned: logs + keptFor("orders", 3, "", "") + guessed,
+			want: []string{with + "71%", "| 58.7% | 70.9% | 82.7% |"},
+		},
+		{
+			name: "a topic that is not counted", provider: onDisks,
+			planned: keptFor("logs", 7, `"compression.type" = "uncompressed"`, "") + orders + guessed,
+			want:    []string{"Counting only what is known or guessed, the fullest disk goes from 59% to 83%"},
+		},
+	})
+}
+
 // At 100 kB/s, a day is 8.0 GiB. With an active segment of 1 GiB, three replicas have 27 GiB.
 func TestReport_ShowsATieredTopicAsItEndsUp(t *testing.T) {
 	t.Parallel()

@@ -44,9 +44,7 @@ func (t Topic) isLossUnchecked() bool { return !t.Loss.IsChecked && !t.Loss.IsPo
 
 func (t Topic) isStorageUnchecked() bool { return t.Growth.Certainty == storagelimit.NotChecked }
 
-func (t Topic) isGuessed() bool {
-	return t.Growth.Certainty == storagelimit.Guessed || t.Growth.IsEstimate
-}
+func (t Topic) isGuessed() bool { return t.Growth.IsGuess() }
 
 // isUncounted reports whether the figures of the budget and the disks omit the topic's growth.
 func (t Topic) isUncounted() bool { return t.isStorageUnchecked() && !t.isGuessed() }

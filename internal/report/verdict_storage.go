@@ -169,10 +169,13 @@ func (p Plan) describeFill() string {
 		text += " (limit " + limitPercent(fill) + ")"
 	}
 
+	isPartial, hasGuesses := uncounted > 0 || p.blindSpot() != "", slices.ContainsFunc(p.Topics, Topic.isGuessed)
 	switch {
-	case uncounted > 0 || p.blindSpot() != "":
+	case isPartial && hasGuesses:
+		text = "counting only what is known or guessed, " + text
+	case isPartial:
 		text = "counting only what is known, " + text
-	case slices.ContainsFunc(p.Topics, Topic.isGuessed):
+	case hasGuesses:
 		text = "with the guessed sizes, " + text
 	}
 	return sentence(text)

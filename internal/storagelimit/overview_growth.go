@@ -24,16 +24,20 @@ type TopicGrowth struct {
 // NoGrowth is the growth of a topic whose settings have been found to need no more storage than before.
 func NoGrowth() TopicGrowth { return TopicGrowth{Certainty: Computed, CannotGrow: true} }
 
-// growthOf describes a topic whose settled size changes by some bytes.
-func (l *Ledger) growthOf(b *booking, o Outcome, bytes int64) TopicGrowth {
+// IsGuess reports whether Bytes rest on an assumption about the write rate.
+func (g TopicGrowth) IsGuess() bool { return g.Certainty == Guessed || g.IsEstimate }
+
+// growthOf describes a topic whose settled size changes by some bytes. If the topic may grow, it also returns what the
+// verdict counts for its final state.
+func (l *Ledger) growthOf(b *booking, o Outcome, bytes int64) (TopicGrowth, demand) {
 	if o.State == nil && !o.IsDeleted {
-		return TopicGrowth{}
+		return TopicGrowth{}, nil
 	}
 
 	growth := NoGrowth()
 	growth.Bytes = bytes
 	if o.State == nil {
-		return growth
+		return growth, nil
 	}
 
 	// The booking also counts the states that the topic only passes through.
@@ -44,7 +48,7 @@ func (l *Ledger) growthOf(b *booking, o Outcome, bytes int64) TopicGrowth {
 	if b.known.warns() {
 		final.known = b.known
 	} else if bytes <= 0 && !final.change.MayGrow(l.cluster) && !b.topic.mayCompressLess(*o.State) {
-		return growth
+		return growth, nil
 	}
 
 	growth = TopicGrowth{Certainty: final.known.certainty, Obstacle: final.known.obstacle, Bytes: bytes}
@@ -53,7 +57,7 @@ func (l *Ledger) growthOf(b *booking, o Outcome, bytes int64) TopicGrowth {
 		growth.WorstCase = saturating.Add(growth.Bytes, l.sumOf(final, load.uncertainty))
 		growth.IsEstimate = growth.Obstacle == UnknownRate && final.isEstimate && growth.Bytes > 0
 	}
-	return growth
+	return growth, final.demand
 }
 
 // sumOf adds up one part of what the verdict counts for a topic.

@@ -4,11 +4,14 @@
 package storagelimit_test
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"testing"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
@@ -56,6 +59,30 @@ func TestOverview_CountsAddedReplicasOnEachDisk(t *testing.T) {
 	}
 	if got := o.Topics["a"].Bytes; got != 60*mib || len(o.Fills) != 3 {
 		t.Errorf("the topic grows by %d bytes on %d disks", got, len(o.Fills))
+	}
+}
+
+// Whatever the verdict adds for a topic of unknown rate is also part of the size afterwards.
+func TestOverview_CountsGuessesAfterwards(t *testing.T) {
+	t.Parallel()
+	cluster := func() *fixture { return newFixture(1, 1000*gib).idle("other", timed(30), 100*gib) }
+	limited := func(bytes int64) plan.State { return topic(1, 1, 7*day, bytes) }
+	unmeasured := measurement.Offsets{Failure: errors.New("no result")}
+
+	for name, test := range map[string]struct {
+		cluster *fixture
+		planned plan.State
+	}{
+		"a new topic":         {cluster(), timed(7)},
+		"with a size limit":   {cluster(), limited(2 * gib)},
+		"an empty topic":      {cluster().with("t", timed(7), 0, 0), timed(14)},
+		"a higher size limit": {cluster().with("t", limited(gib), gib, 0).offsets("t", unmeasured), limited(9 * gib)},
+	} {
+		o := overviewOf(test.cluster, measured, change("t", test.planned, 0))
+		growth, disk := o.Topics["t"], o.Fills[0]
+		if growth.Bytes <= 0 || disk.After != disk.Peak || disk.After-disk.Before < growth.Bytes {
+			t.Errorf("%s: the topic has %+v, and the disk %+v", name, growth, disk)
+		}
 	}
 }
 

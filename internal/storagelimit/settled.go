@@ -16,7 +16,8 @@ import (
 )
 
 // The verdict counts each topic with the larger of its current and planned size. A report also shows the settled size:
-// what the next plan will count, once Kafka has deleted what this plan frees. No verdict depends on it.
+// what the next plan will count, once Kafka has deleted what this plan frees. It also includes the guess
+// for a topic of unknown rate, which the next plan will find empty. No verdict depends on it.
 
 // Outcome is what becomes of a topic when both of its resources have been applied.
 type Outcome struct {
@@ -178,7 +179,13 @@ func (l *Ledger) settlementOf(b *booking, o Outcome) *settlement {
 		s.after = l.settle(t, o, b.change.DeclaredRate)
 	}
 
-	s.growth, b.settlement = l.growthOf(b, o, s.after.bytes-s.before.bytes), s
+	var final demand
+	s.growth, final = l.growthOf(b, o, s.after.bytes-s.before.bytes)
+	if s.growth.IsGuess() && s.growth.Bytes > 0 { // no settled size follows from a guess, so it counts as booked
+		s.before.demand, s.after.demand = s.prior, final
+	}
+
+	b.settlement = s
 	return s
 }
 
