@@ -4,6 +4,8 @@
 package e2e_test
 
 import (
+	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -94,8 +96,9 @@ type appliedFacts struct {
 	before, after storageNeed
 }
 
-func (f appliedFacts) judge(t *testing.T, line firstLine) {
+func (f appliedFacts) judge(t *testing.T, report string) {
 	t.Helper()
+	line := firstLineOf(report)
 	expect := func(what string, actual, certain, possible int) {
 		if actual < certain || actual > certain+possible {
 			t.Errorf("%d %s, but the report says: %s", actual, what, line)
@@ -120,20 +123,80 @@ func (f appliedFacts) judge(t *testing.T, line firstLine) {
 	if topics > 0 && !line.says(`fits|the limit|no more storage|storage was|storage warning`) {
 		t.Errorf("no verdict on the storage: %s", line)
 	}
-	f.judgeStorage(t, line)
+	f.judgeStorage(t, report)
+	judgeTable(t, report)
 }
 
-func (f appliedFacts) judgeStorage(t *testing.T, line firstLine) {
+// afterwardsFigure is the size of the budget or a disk after the plan.
+const afterwardsFigure = `(?:% to|stays at|is expected at) N%`
+
+// afterwards returns that figure, if the line has it.
+func (l firstLine) afterwards() (percent float64, isShown bool) {
+	return float64(l.number(afterwardsFigure)), l.says(strings.Replace(afterwardsFigure, "N", `[\d,]+`, 1))
+}
+
+var guessCell = regexp.MustCompile(`\+([\d.,]+) (B|KiB|MiB|GiB|TiB) \(a guess\)`)
+
+// guessedPercent adds up the guesses in a report's table of topics, as a percentage of the capacity. No oracle knows
+// what a topic without records or a rate will need, but the totals must include what the rows say.
+func guessedPercent(report string) (percent float64) {
+	bytesIn := map[string]float64{"B": 1, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30, "TiB": 1 << 40}
+	for _, cell := range guessCell.FindAllStringSubmatch(report, -1) {
+		percent += 100 * parseFigure(cell[1]) * bytesIn[cell[2]] / (3 << 40)
+	}
+	return percent
+}
+
+func (f appliedFacts) judgeStorage(t *testing.T, report string) {
 	t.Helper()
-	afterwards := float64(line.number(`(?:% to|stays at) N%`))
-	isComplete := afterwards > 0 && !line.says("checked")
+	line, guessed := firstLineOf(report), guessedPercent(report)
+	least, most := f.after.least+guessed, f.after.most+guessed
+
+	// A figure that admits to omitting topics has no lower bound here. The next plan must start at it, though.
+	afterwards, isShown := line.afterwards()
+	isComplete := isShown && !line.says("only what is known")
 
 	switch {
 	case line.says("fits") && (!f.hasLimit || f.after.least > 85),
 		line.says("no more storage") && f.after.least > f.before.least+0.001,
-		line.says("the limit") && max(f.before.most, f.after.most) < 85 && !line.says(messageFigure),
-		isComplete && afterwards < f.after.least-1 && !line.says("only what is known|guessed sizes"):
-		t.Errorf("the topics needed %+v and now need %+v, but the report says: %s", f.before, f.after, line)
+		line.says("the limit") && max(f.before.most, most) < 85,
+		isShown && guessed > 0 && !line.says("guessed sizes|known or guessed"),
+		isShown && afterwards > most+1,
+		isComplete && afterwards < least-1:
+		t.Errorf("the topics needed %+v and now need %+v, and %.1f%% are guessed, but the report says: %s",
+			f.before, f.after, guessed, line)
+	}
+}
+
+// judgeTable fails unless the figures in the first line are those of the budget or the disk that it names.
+func judgeTable(t *testing.T, report string) {
+	t.Helper()
+	line := firstLineOf(report)
+	afterwards, isShown := line.afterwards()
+	if !isShown {
+		return
+	}
+
+	named := "broker"
+	if line.says("the budget (goes|stays|is expected)") {
+		named = "budget"
+	} else if line.says("a disk of broker") {
+		named = fmt.Sprint("broker ", line.number("a disk of broker N"))
+	}
+
+	before := afterwards
+	if line.says("goes from") {
+		before = float64(line.number("goes from N%"))
+	}
+
+	var without, with float64
+	for _, row := range fillRow.FindAllStringSubmatch(report, -1) {
+		if strings.HasPrefix(row[1], named) {
+			without, with = max(without, parseFill(row[2])), max(with, parseFill(row[3]))
+		}
+	}
+	if max(math.Abs(before-without), math.Abs(afterwards-with)) > 1 { // the line has no decimals
+		t.Errorf("the table has %.1f%% and %.1f%%, but the report says: %s", without, with, line)
 	}
 }
 
@@ -145,7 +208,6 @@ func judgeWarnings(t *testing.T, line firstLine, planned tftest.Result) {
 	aboutStorage := warnings.says(`warning: (storage|topic growth|topic has no size|new size|replaced topic|disk)`)
 
 	switch {
-	case line == "":
 	case aboutStorage && line.says("fits"),
 		warnings.says("topic growth is unknown") && !line.says("not checked"),
 		warnings.says("warning: (records|topic with data)") && line.says(deniesLoss),
@@ -155,8 +217,9 @@ func judgeWarnings(t *testing.T, line firstLine, planned tftest.Result) {
 }
 
 // judgeDataSource allows for what the data source says that it does not cover: deletions and other resources.
-func (f appliedFacts) judgeDataSource(t *testing.T, line firstLine) {
+func (f appliedFacts) judgeDataSource(t *testing.T, report string) {
 	t.Helper()
+	line := firstLineOf(report)
 	t.Log("data source:", line)
 
 	if line.says(deniesLoss+"|no (topic )?change") || !line.says("only the listed topics") ||
@@ -170,7 +233,9 @@ func (f appliedFacts) judgeDataSource(t *testing.T, line firstLine) {
 	if isAbove != isExceeded && (isAbove || !isOnlyWarned) {
 		t.Errorf("limit_exceeded is %t, but the data source says: %s", isExceeded, line)
 	}
-	if f.plan.changed("topic_tiered_storage") == 0 {
-		f.judgeStorage(t, line)
+
+	judgeTable(t, report)
+	if f.plan.changed("topic_tiered_storage") == 0 { // the facts include such a change, which it cannot see
+		f.judgeStorage(t, report)
 	}
 }

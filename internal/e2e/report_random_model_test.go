@@ -66,6 +66,11 @@ func (m reportModel) edited(r *rand.Rand, p platform.Platform) reportModel {
 	if r.IntN(12) == 0 {
 		next.unknown = "provider"
 	}
+	if r.IntN(4) == 0 { // one guess would be within the judge's tolerance
+		for range 4 {
+			next.topics[fmt.Sprint("guessed", r.Uint32())] = modelTopic{partitions: 3, replicas: 3, days: 7}
+		}
+	}
 	return next
 }
 

@@ -146,7 +146,7 @@ func (c *reportedCluster) play(step int) {
 	if line.says("rejected") != (planned.Code == tftest.Failure) {
 		c.T.Fatalf("exit code %d:\n%s", planned.Code, planned.Text)
 	}
-	if planned.Code == tftest.Failure {
+	if planned.Code == tftest.Failure { // nothing is applied; the simulations of storagelimit judge rejections
 		if line.says("does not fit") != (planned.Count("Error: "+titleLimit) > 0) || line.says("fits|"+deniesLoss) {
 			c.T.Errorf("the rejection has another cause:\n%s", planned.Text)
 		}
@@ -161,11 +161,12 @@ func (c *reportedCluster) play(step int) {
 	var saved savedPlan
 	c.Show(&saved, "saved")
 	facts := c.apply(next, saved, !isLimited && next.unknown == "")
-	facts.judge(c.T, line)
+	facts.judge(c.T, report.Text)
 	if output := saved.Outputs["report"].After; output != "" {
-		facts.judgeDataSource(c.T, firstLineOf(output))
+		facts.judgeDataSource(c.T, output)
 	}
 
+	// The next plan would see the disks, offsets or values that this one could not, so it starts from other figures.
 	if !isLimited && !line.says("not known") {
 		c.expectNextPlanToStartAt(report.Text, step)
 	}
@@ -236,9 +237,19 @@ func (c *reportedCluster) needs() (n storageNeed) {
 	return n
 }
 
-var fillRow = regexp.MustCompile(`\| (budget|broker \d) \(.*?\) \| [\d.,]+% \| ([\d.,]+)% \| ([\d.,]+)% \|`)
+// fillRow has the name of the budget or a disk, and its figures without and with the plan.
+var fillRow = regexp.MustCompile(`\| (budget|broker \d) \(.*?\) \| \S+ \| (\S+) \| (\S+) \|`)
 
-// expectNextPlanToStartAt compares the figures for afterwards with those from which a further plan starts.
+// parseFill reads a cell of such a row. "unknown" stands for a total to which no topic could be added.
+func parseFill(cell string) float64 {
+	if cell == "unknown" {
+		return 0
+	}
+	return parseFigure(strings.TrimSuffix(cell, "%"))
+}
+
+// expectNextPlanToStartAt compares the figures for afterwards with those from which a further plan starts. That
+// plan finds the guessed topics empty.
 func (c *reportedCluster) expectNextPlanToStartAt(report string, step int) {
 	rows := fillRow.FindAllStringSubmatch(report, -1)
 	if rows == nil {
@@ -251,12 +262,12 @@ func (c *reportedCluster) expectNextPlanToStartAt(report string, step int) {
 
 	start := map[string]float64{}
 	for _, row := range fillRow.FindAllStringSubmatch(c.file.take().Text, -1) {
-		start[row[1]] = parseFigure(row[2])
+		start[row[1]] = parseFill(row[2])
 	}
 
 	var largest float64
 	for _, row := range rows {
-		largest = max(largest, math.Abs(parseFigure(row[3])-start[row[1]]))
+		largest = max(largest, math.Abs(parseFill(row[3])-guessedPercent(report)-start[row[1]]))
 	}
 	c.T.Logf("afterwards is off by %.1f points", largest)
 	if largest > 1 {
