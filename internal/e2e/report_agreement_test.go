@@ -79,6 +79,33 @@ func TestReport_FiguresIncludeTheGuesses(t *testing.T) {
 	})
 }
 
+// The brokers store the last 60 hours of a topic that should keep 12 of them locally: 615 of 1,024 GiB. With half a
+// segment in each partition, that is 61%.
+func TestReport_ShowsNoSavingWhileUploadsFail(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	if err := fake.SimulateTraffic(1<<40, []kafkatest.FakeTraffic{{
+		Topic: "stalled", Partitions: 12, Retention: 30 * 24 * time.Hour,
+		StoredBytes: 615 << 30, LastDayBytes: 246 << 30, BytesPerDay: 246 << 30, RemoteBytes: 2000 << 30,
+	}}); err != nil {
+		t.Fatal(err)
+	}
+	keptLocally := func(hours int) string {
+		return keptFor("stalled", 30,
+			fmt.Sprint(`"remote.storage.enable" = true, "local.retention.ms" = `, hours*3_600_000), "")
+	}
+	w := limitedWorkspace(t, fake, "kafka")
+	w.ApplyConfig(keptLocally(12))
+	file := reportTo(w)
+
+	w.ExpectPlan(keptLocally(1), "1 to change")
+
+	report := file.take()
+	report.Contains(t, "The fullest disk stays at 61%", "| no growth |")
+	report.Omits(t, "−")
+}
+
 // At 100 kB/s, a day is 8.0 GiB. With an active segment of 1 GiB, three replicas have 27 GiB.
 func TestReport_ShowsATieredTopicAsItEndsUp(t *testing.T) {
 	t.Parallel()

@@ -86,6 +86,54 @@ func TestOverview_CountsGuessesAfterwards(t *testing.T) {
 	}
 }
 
+// Each topic stores a week, or 70 MiB a replica, although it should keep six hours on the brokers.
+func TestOverview_OnlyShowsSavingsThatAStalledTopicMakes(t *testing.T) {
+	t.Parallel()
+	const segments, tiers = "segment.bytes=1048576", "remote.storage.enable=true"
+	tiered := func(replicas int64, local string) plan.State {
+		return topic(1, replicas, 30*day, unlimited, segments, tiers, "local.retention.ms=21600000", local)
+	}
+	kept := func(ms, bytes int64) plan.State { return topic(1, 2, ms, bytes, segments) }
+	stalled := func(state plan.State) *fixture {
+		return newFixture(2, gib).written("t", state, slices.Repeat([]int64{10 << 10}, 7)...)
+	}
+	held := func() *fixture {
+		f := stalled(kept(6*hour, unlimited))
+		f.Offsets["t"][0].Future = &measurement.FutureRecord{AheadMs: 365 * day}
+		return f
+	}
+	notCopied := func() *fixture { return stalled(tiered(2, "local.retention.bytes=-2")) }
+
+	for name, test := range map[string]struct {
+		cluster  *fixture
+		planned  plan.State
+		savedMiB int64 // to within a segment for each replica
+	}{
+		"no uploads, less time":         {notCopied(), tiered(2, "local.retention.ms=3600000"), 0},
+		"no uploads, a size limit":      {notCopied(), tiered(2, "local.retention.bytes=10485760"), 0},
+		"no uploads, fewer replicas":    {notCopied(), tiered(1, "local.retention.bytes=-2"), 70},
+		"no known reason, less time":    {stalled(kept(6*hour, unlimited)), kept(hour, unlimited), 0},
+		"no known reason, a size limit": {stalled(kept(6*hour, unlimited)), kept(6*hour, 10*mib), 0},
+		"a future record, less time":    {held(), kept(hour, unlimited), 0},
+		"a future record, a high limit": {held(), kept(hour, gib), 0},
+		"a future record, a size limit": {held(), kept(6*hour, 10*mib), 2 * (70 - 11)},
+	} {
+		// The last hour has 427 records.
+		at := test.cluster.Offsets["t"][0]
+		outcome := storagelimit.Outcome{State: &test.planned}
+		if _, isShorter := storagelimit.ShorterRetentionMs(&test.cluster.Cluster, "t", test.planned); isShorter {
+			outcome.Offsets = []measurement.Offsets{{Recent: at.End - 427, End: at.End}}
+		}
+
+		ledger, _ := test.cluster.plan(measured, change("t", test.planned, 0))
+		o := ledger.Overview(map[string]storagelimit.Outcome{"t": outcome}, storagelimit.NoDisks)
+		saved := -o.Topics["t"].Bytes
+		if max(saved-test.savedMiB*mib, test.savedMiB*mib-saved) > min(test.savedMiB, 2)*mib {
+			t.Errorf("%s: %d bytes are saved, want %d MiB", name, saved, test.savedMiB)
+		}
+	}
+}
+
 // The overview is computed in the two seconds that Terraform gives a provider to exit.
 func BenchmarkOverview_5000ChangedTopics(b *testing.B) {
 	f, outcomes := newFixture(12, 1000*gib), map[string]storagelimit.Outcome{}

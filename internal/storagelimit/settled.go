@@ -98,7 +98,26 @@ func (t *topic) settledFootprint(with plan.Bounds, o Outcome, rate int64) footpr
 			f.existing[id] = p.sizeOf(id, p.retained(log, id, o.Offsets), measured.Plus(declared))
 		}
 	}
+	if source.exists {
+		t.keepStalledRecords(f.existing, with, rate)
+	}
 	return f
+}
+
+// keepStalledRecords raises the planned sizes of a topic's partitions to their current ones if the topic has stopped
+// deleting. A lower retention then frees nothing, except that a size limit deletes what a future timestamp holds back.
+func (t *topic) keepStalledRecords(planned []size, with plan.Bounds, rate int64) {
+	stall := t.Stall()
+	if stall == traffic.NoStall {
+		return
+	}
+
+	for id, now := range t.project(t.Bounds, rate).current().existing {
+		if stall == traffic.FutureRecord && with.HasSizeLimit() {
+			now = exactly(min(now.expected, with.MaxBytes()))
+		}
+		planned[id] = planned[id].atLeast(now)
+	}
 }
 
 // retained is what is left of a partition after Kafka has applied a lower retention.
