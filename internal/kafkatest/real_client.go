@@ -30,6 +30,13 @@ func (r *Real) Client(tb testing.TB) *RealClient {
 	return &RealClient{admin: kadm.NewClient(client), kafka: client}
 }
 
+// AutoCreatingClient is like [Real.Client], but asks the brokers to create a missing topic, as Java's producer does.
+func (r *Real) AutoCreatingClient(tb testing.TB) *RealClient {
+	tb.Helper()
+	client := newClient(tb, r.brokers, kgo.AllowAutoTopicCreation())
+	return &RealClient{admin: kadm.NewClient(client), kafka: client}
+}
+
 // RealTopic is a topic to create. A count of 0 selects the cluster's default.
 type RealTopic struct {
 	Name              string

@@ -52,8 +52,9 @@ func checkPartitions(change Change) []problem.Problem {
 	}
 	return []problem.Problem{problem.Errorf("partitions", title,
 		"Topic %q has %s, and Kafka cannot remove partitions. Set partitions to %d or more.\n"+
-			"To recreate the topic with fewer partitions and lose all its records, taint it (-replace fails with "+
-			"this error):\n  terraform taint ADDRESS", name, units.Count(current, "partition"), current)}
+			"To recreate the topic with fewer partitions and lose all its records, first stop its clients, which "+
+			"could create it again with the cluster's defaults. Then taint it (-replace fails with this error):\n"+
+			"  terraform taint ADDRESS", name, units.Count(current, "partition"), current)}
 }
 
 // checkReplicationFactor checks a change of an existing topic's replication factor. New topics are left to Kafka, which

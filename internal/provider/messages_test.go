@@ -41,7 +41,7 @@ func TestMessages_ClusterResponses(t *testing.T) {
 	all = append(all, s.guard.checkCollision("shop.orders")...)
 	all = append(all, s.guard.checkCollision("shop_orders")...)
 	all = append(all, s.validator.notValidated(nil)...)
-	all = append(all, topicExists("orders", ""))
+	all = append(all, topicExists("orders", ""), topicRecreated("orders"))
 	inCluster := &clusterInfo{snapshot: &kafka.Snapshot{ClusterID: "oAf8cTdN30lwtb4v13Sv9w"}}
 	all = append(all, identityMismatch(inCluster, "orders")...)
 	both := planned{tieredKey: "local.retention.ms", hasTieredResource: true}

@@ -94,6 +94,8 @@ func (r *topicResource) Create(ctx context.Context, req resource.CreateRequest, 
 	s.markers.Remove(replacedTopic(name))
 	topic, err := s.client.Topics.Create(ctx, newTopic(config.topic()))
 	switch {
+	case kafka.IsTopicExists(err) && deleted && !s.client.Cluster.Exists(name): // the deletion has succeeded
+		err = &rejectedError{topicRecreated(name)}
 	case kafka.IsTopicExists(err) && !deleted && r.mayAdopt(c, name):
 		topic, err = r.adopt(ctx, c, &config)
 		if err != nil {

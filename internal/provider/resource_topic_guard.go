@@ -132,6 +132,21 @@ func topicExists(name, more string) problem.Problem {
 	return found
 }
 
+// topicRecreated returns the error for a topic that exists again after this apply has deleted it. The way out uses the
+// import command, because an import block never reaches the state if the topic has too many partitions.
+func topicRecreated(name string) problem.Problem {
+	found := problem.Errorf("name", "Topic already exists",
+		"Topic %q was created again right after its deletion. If auto.create.topics.enable is true, a running client "+
+			"does that, and the topic gets the cluster's defaults.\n"+
+			"Stop its clients, and import the topic:\n  terraform import ADDRESS %[1]s\n"+
+			"If it has more partitions than configured, also taint it, which loses its new records:\n"+
+			"  terraform taint ADDRESS\n"+
+			"Then apply again.", name)
+	found.Cause = "topic was created again"
+	found.Brief = fmt.Sprintf("Topic %q was also created again. %s", name, problem.SeeOtherError)
+	return found
+}
+
 // checkCollision rejects two planned topics whose names differ only in periods and underscores.
 func (g *topicGuard) checkCollision(name string) []problem.Problem {
 	other, _ := g.metricNames.LoadOrStore(topicconfig.MetricName(name), name)
