@@ -156,11 +156,11 @@ func (c Caller) lockOutFix(t transition, denies Set) string {
 			problem.List(denies.Sorted())
 	case len(t.before) == 0: // a first cluster ACL for the caller alone could lock out the brokers
 		return "It needs alter and describe_configs on the cluster. To grant them without stopping replication, " +
-			seeGuide + "."
+			seeGuide + ".\n" + problem.AlterCaveat
 	}
 	return fmt.Sprintf("Grant these permissions first, in a separate apply:\n  principal = %q\n"+
-		"  cluster   = [\"alter\", \"describe_configs\"]\n"+
-		"To keep ACLs but stop managing them, use a removed block.", c.Principal)
+		"  cluster   = [\"alter\", \"describe_configs\"]\n%s\n"+
+		"To keep ACLs but stop managing them, use a removed block.", c.Principal, problem.AlterCaveat)
 }
 
 func (c Caller) checkConfigAccess(t transition) []problem.Problem {

@@ -81,6 +81,22 @@ func TestRealPermissions_GuideIsSufficientAndMinimal(t *testing.T) {
 	}
 }
 
+// Kafka's message for a denied request on the cluster is a dump of its Java objects.
+func TestRealPermissions_TeamMayNotChangeReplicas(t *testing.T) {
+	testenv.SkipShort(t)
+	c := freshSecure(t)
+	c.SetGrants(t, kafkatest.UserWriter, must(kafkatest.ParseGrants(docs("guides/permissions.md")))["payments"][:2]...)
+	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+	w.Converge(topicAt("t", "payments.booked", 1, "replication_factor = 1"))
+
+	denied := w.ExpectError(topicAt("t", "payments.booked", 1, "replication_factor = 2"),
+		"Not authorized to change the topic", "CLUSTER_AUTHORIZATION_FAILED", "--operation Alter --cluster",
+		"grant itself any other permission")
+
+	t.Log(denied.Text)
+	denied.Omits(t, "ByteBuffer", "connectionId")
+}
+
 // paymentTopics returns one topic that is replaced when name changes, and one that is updated in every possible way.
 func paymentTopics(name string, partitions, replicas int) string {
 	const limit = "\"retention.bytes\" = 1073741824"

@@ -29,7 +29,8 @@ type Error struct {
 	Topic string
 	// Code is the name of the error code, such as POLICY_VIOLATION.
 	Code string
-	// Message is the broker's error message, or else the generic description of the code. It is never empty.
+	// Message is the broker's error message if that is readable, or else the generic description of the code. It is
+	// never empty.
 	Message string
 	// Broker identifies the responding broker, such as "broker 2 (10.0.0.2:9092)".
 	Broker string
@@ -63,12 +64,16 @@ func newError(request, topic string, code int16, message *string, broker string)
 	}
 
 	text := err.Description
-	if message != nil && strings.TrimSpace(*message) != "" {
+	if message != nil && strings.TrimSpace(*message) != "" && !isRequestDump(*message) {
 		text = *message
 	}
 
 	return &Error{Request: request, Topic: topic, Code: err.Message, Message: text, Broker: broker, kafka: err}
 }
+
+// isRequestDump recognizes the message with which Kafka denies any request on the cluster. It prints the broker's Java
+// objects for the request, in about ten lines (AuthHelper.authorizeClusterOperation, Apache Kafka 4.4).
+func isRequestDump(message string) bool { return strings.Contains(message, "Request(processor=") }
 
 // NotStoredError means that the cluster acknowledged a write but stores a different value.
 type NotStoredError struct {

@@ -34,6 +34,10 @@ const (
 // Cluster stands for the cluster resource in place of a topic name.
 const Cluster = ""
 
+// AlterCaveat belongs to any advice to grant Alter on the cluster with an ACL, because that also allows CreateAcls
+// (Apache Kafka documentation, Operations and Resources on Protocols). With IAM, ACLs give the principal nothing.
+const AlterCaveat = "Alter on the cluster also lets the principal grant itself any other permission."
+
 // Grant returns instructions for allowing operations on a topic or on the [Cluster]. Operations are named as in
 // kafka-acls.sh. A trailing wildcard, as in "payments.*", denotes a prefix.
 func (l Principal) Grant(topic string, operations ...string) string {
@@ -59,8 +63,12 @@ func (l Principal) Grant(topic string, operations ...string) string {
 		resource = "--topic " + singleQuoted(topic)
 	}
 
-	return fmt.Sprintf("Grant the permission:\n  kafka-acls.sh --add --allow-principal %s --operation %s %s",
-		quoted("User:"+user), strings.Join(operations, " --operation "), resource)
+	advice := "Grant the permission:"
+	if topic == Cluster && slices.Contains(operations, "Alter") {
+		advice = AlterCaveat + " If that is acceptable, grant Alter:"
+	}
+	return fmt.Sprintf("%s\n  kafka-acls.sh --add --allow-principal %s --operation %s %s",
+		advice, quoted("User:"+user), strings.Join(operations, " --operation "), resource)
 }
 
 // quoted quotes a word for the shell if necessary.

@@ -51,6 +51,26 @@ func TestGrant_MatchesAuthorizationSystem(t *testing.T) {
 	}
 }
 
+func TestGrant_SaysWhenThePrincipalCouldGrantItselfMore(t *testing.T) {
+	t.Parallel()
+	for _, test := range []struct {
+		system           problem.AuthorizationSystem
+		topic, operation string
+		want             bool
+	}{
+		{problem.ACLs, problem.Cluster, "Alter", true},
+		{problem.ACLs, problem.Cluster, "AlterConfigs", false},
+		{problem.ACLs, "*", "Alter", false},
+		{problem.IAM, problem.Cluster, "Alter", false},
+		{problem.IBMRoles, problem.Cluster, "Alter", false},
+	} {
+		got := problem.Principal{System: test.system}.Grant(test.topic, test.operation)
+		if strings.Contains(got, "grant itself any other permission") != test.want {
+			t.Errorf("%+v: %s", test, got)
+		}
+	}
+}
+
 // The shell is the oracle: the command must reach the tool with the user's text as single arguments.
 func TestGrant_QuotesForTheShell(t *testing.T) {
 	t.Parallel()
