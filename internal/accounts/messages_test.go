@@ -116,6 +116,8 @@ func TestMessages_CredentialsAndClientQuotas(t *testing.T) {
 	}
 
 	user.Password = types.StringValue("a-secret\n")
+	accented := &scramModel{scramIdentity: newScramIdentity("jürgen", "SCRAM-SHA-512")}
+	all = append(all, accented.checkSpelling(nil)...)
 	quota := newClientQuotaModel(kafka.QuotaEntity{ClientID: "app"})
 	kafkatest.Messages(t, "Users and client quotas", slices.Concat(
 		all, user.checkSpelling(nil), credentialsUnsupported(requiresNewerKafka), checkQuotaUser("User:orders"),

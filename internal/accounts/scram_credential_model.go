@@ -4,6 +4,7 @@
 package accounts
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/hashicorp/terraform-plugin-framework/types"
@@ -113,11 +114,19 @@ func (m *scramModel) checkPassword() []problem.Problem {
 			"mechanism or iterations.", m.Username, m.Mechanism.ValueString())}
 }
 
-// checkSpelling warns about new values that are probably mistyped.
+// saslName matches the names that a broker can parse in a client's first message (ScramMessages.java, Apache Kafka).
+var saslName = regexp.MustCompile(`^[\x01-\x7F]*$`)
+
+// checkSpelling warns about new values that are probably mistyped, or that cannot work.
 func (m *scramModel) checkSpelling(state *scramModel) []problem.Problem {
 	var problems []problem.Problem
 	if state == nil || !m.Username.Equal(state.Username) {
 		problems = access.CheckUserSpelling("username", m.Username.ValueString())
+	}
+	if !m.isSameCredential(state) && !saslName.MatchString(m.Username.ValueString()) {
+		problems = append(problems, problem.Warnf("username", "User will not be able to authenticate",
+			"Kafka stores a credential for %s, but its SCRAM authentication only accepts names that consist of ASCII "+
+				"characters. Choose such a username.", m.Username))
 	}
 
 	isNew := state == nil || !m.password().Equal(state.Password)

@@ -213,3 +213,22 @@ func TestScramCredential_MechanismHasSeveralSpellings(t *testing.T) {
 	w.Converge(strings.Replace(upper, "a-secret", "another", 1))
 	kafkatest.ExpectObjects(t, kafkatest.NewAuditor(t, fake.Bootstrap()).Credentials(), "app SCRAM-SHA-512 4096")
 }
+
+func TestScramCredential_WarnsOfANewNameThatIsNotASCII(t *testing.T) {
+	t.Parallel()
+	const warning = "Warning: User will not be able to authenticate"
+	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
+	user := func(mechanism, password string) string {
+		return tftest.UnknownUntilApply("name", `"jürgen"`) + fmt.Sprintf(`
+resource "kafkastorage_scram_credential" "a" {
+  username  = terraform_data.name.output
+  mechanism = "SCRAM-SHA-%s"
+  password  = %q
+}`, mechanism, password)
+	}
+
+	w.ApplyConfig(user("512", "first")).Contains(t, warning)
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
+	w.ExpectPlan(user("512", "second"))
+	w.ExpectPlan(user("256", "first"), warning)
+}

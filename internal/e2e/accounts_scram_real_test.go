@@ -108,3 +108,22 @@ func TestRealScramCredential_RenameAndDestroyEndAuthentication(t *testing.T) {
 	w.ApplyConfig("")
 	expectUsers()
 }
+
+// The broker is the oracle: exactly the users that it does not authenticate get the warning, and only once.
+func TestRealScramCredential_WarnsOfANameThatCannotAuthenticate(t *testing.T) {
+	testenv.SkipShort(t)
+	const warning = "Warning: User will not be able to authenticate"
+	c := freshSecure(t)
+	w := tftest.WithProvider(t, plainKafka(c))
+	auditor := kafkatest.NewSASLAuditor(t, c.Address(kafkatest.ListenerSASL))
+
+	for _, name := range []string{"jürgen", "j. doe+ci@example.com", "注文"} {
+		applied := w.ApplyConfig(tftest.ScramUser("a", name, "512", `password = "secret"`))
+		c.Settle(t)
+		if authenticates := auditor.Authenticates(name, "secret"); authenticates == (applied.Count(warning) > 0) {
+			t.Errorf("%q authenticates: %t\n%s", name, authenticates, applied.Text)
+		}
+		w.Plan(tftest.NoChanges).Omits(t, "Warning")
+	}
+	w.Destroy(tftest.Success).Omits(t, "Warning")
+}
