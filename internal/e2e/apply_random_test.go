@@ -6,6 +6,8 @@ package e2e_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -127,6 +129,18 @@ func pairCluster(t *testing.T, otherGiB int64, hasRecords bool) *kafkatest.Fake 
 	return fake
 }
 
+// expectRejectedByAGuard fails unless every error is about storage or data loss, because all edits are valid. Whether
+// the guard is right takes an oracle of sizes and losses, which the tests of the limit and of the consent have.
+func expectRejectedByAGuard(t *testing.T, planned tftest.Result) {
+	t.Helper()
+	guard := regexp.MustCompile(`(?i)storage|size limit|growth|data loss`)
+	for line := range strings.Lines(planned.Text) {
+		if strings.HasPrefix(line, "Error: ") && !guard.MatchString(line) {
+			t.Errorf("the plan fails for another reason: %s", line)
+		}
+	}
+}
+
 // Each cluster gets a series of random plans. Terraform is the judge. KAFKASTORAGE_CASES sets the number of plans.
 func TestApply_RandomPlansThatPassApply(t *testing.T) {
 	testenv.SkipShort(t)
@@ -174,6 +188,7 @@ func TestApply_RandomPlansThatPassApply(t *testing.T) {
 
 				planned.Omits(t, "bug in the provider", "Error: Invalid", "Error: Unsupported")
 				if !passes {
+					expectRejectedByAGuard(t, planned)
 					rejections.Add(1)
 					continue
 				}

@@ -66,8 +66,9 @@ func (a topicSpec) maxBytes() int64 {
 	return a.partitions * a.replicas * (a.bytes + segmentBytes)
 }
 
-// reserved is an independent oracle for reserved accounting, with the capacity of one disk.
-func (p *randomPlan) reserved() (rejected bool) {
+// reserved is an independent oracle for reserved accounting, with the capacity of one disk. It returns the title of the
+// error, or "".
+func (p *randomPlan) reserved() string {
 	reserves := func(a topicSpec) int64 {
 		return a.maxBytes() + a.partitions*a.replicas*2*indexBytes*(a.bytes/segmentBytes+1)
 	}
@@ -84,7 +85,7 @@ func (p *randomPlan) reserved() (rejected bool) {
 		before, isLive := p.live[name]
 		switch {
 		case after.bytes < 0 && (!isLive || before.bytes >= 0 || after.partitions > before.partitions):
-			return true
+			return titleUnbounded
 		case isLive && before.bytes < 0 && after.partitions > before.partitions:
 			growth := max(0, reserves(after)-p.stored[name]*existingReplicas)
 			peak, grows = peak+growth, grows || growth > 0
@@ -96,7 +97,10 @@ func (p *randomPlan) reserved() (rejected bool) {
 		}
 	}
 
-	return grows && peak > diskBytes*limitPercent/100
+	if grows && peak > diskBytes*limitPercent/100 {
+		return titleLimit
+	}
+	return ""
 }
 
 func (a topicSpec) settings() map[string]string {
@@ -127,10 +131,10 @@ func TestRandomPlans_MatchOracle(t *testing.T) {
 		for range plans {
 			p.redraw(random)
 			want := p.reserved()
-			if rejected := planIsRejected(t, fake, states, p.planned); rejected != want {
-				t.Errorf("cluster %d: rejected %v, by the sum %v: %+v", cluster, rejected, want, p)
+			if got := rejectionOf(t, fake, states, p.planned); got != want {
+				t.Errorf("cluster %d: rejected with %q, by the sum with %q: %+v", cluster, got, want, p)
 			}
-			if want {
+			if want != "" {
 				rejections++
 			}
 		}
@@ -141,10 +145,12 @@ func TestRandomPlans_MatchOracle(t *testing.T) {
 	}
 }
 
-// planIsRejected plans topics concurrently, as Terraform does, and reports whether any exceeds the limit.
-func planIsRejected(
+// rejectionOf plans topics concurrently, as Terraform does, and returns the title of the error, or "". A topic without
+// a size limit takes precedence, because the plan then has no sum. Warnings depend on write rates, which the oracle
+// lacks; the simulations of storagelimit judge them.
+func rejectionOf(
 	t *testing.T, fake *kafkatest.Fake, states map[string]*tfprotov6.DynamicValue, planned map[string]topicSpec,
-) (rejected bool) {
+) (title string) {
 	t.Helper()
 	server, schema := connected(t, fake)
 	must(server.StopProvider(t.Context(), nil)) // the verdict must not need the wait for the rest of the plan
@@ -170,7 +176,9 @@ func planIsRejected(
 				if reported.Severity != tfprotov6.DiagnosticSeverityError {
 					continue
 				}
-				rejected = true
+				if title != titleUnbounded {
+					title = reported.Summary
+				}
 				if reported.Summary != titleLimit && reported.Summary != titleUnbounded {
 					t.Errorf("%s: %s: %s", name, reported.Summary, reported.Detail)
 				}
@@ -179,5 +187,5 @@ func planIsRejected(
 	}
 
 	calls.Wait()
-	return rejected
+	return title
 }

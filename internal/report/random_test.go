@@ -50,7 +50,8 @@ func randomPlan(r *rand.Rand) (p report.Plan, losing int) {
 			t.Before[key], t.After[key] = text(100), text(100)
 		}
 		t.Growth = growth{
-			Bytes: r.Int64(), Certainty: storagelimit.Certainty(r.IntN(4)), Obstacle: storagelimit.Obstacle(r.IntN(13)),
+			Bytes: r.Int64(), Certainty: storagelimit.Certainty(r.IntN(4)), IsEstimate: r.IntN(4) == 0,
+			Obstacle: storagelimit.Obstacle(r.IntN(int(storagelimit.UncountedRetention) + 1)),
 		}
 		p.Topics = append(p.Topics, t)
 	}
@@ -103,6 +104,7 @@ func TestMarkdown_IsBoundedAndCountsEveryLoss(t *testing.T) {
 			t.Errorf("seed %d: %d rows and %d omitted of %d", seed, rows, number(omitted, got), len(p.Topics))
 		}
 
+		// What a message indents is a command or a table, which wrapping would break.
 		for line := range strings.Lines(got) {
 			isProse := strings.HasPrefix(line, "    ") && line[4] != ' '
 			if isProse && utf8.RuneCountInString(line) > 4+86+1 {

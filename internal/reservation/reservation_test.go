@@ -188,11 +188,14 @@ func TestOf_ComponentsAddUpAndAreMonotonic(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r.Unbounded {
-			return
+
+		retention, _ := in.Settings.Integer(topicconfig.RetentionBytes)
+		segment, _ := in.Settings.Integer(topicconfig.SegmentBytes)
+		if r.Unbounded && retention/segment >= 1<<15 {
+			return // the indexes of so many segments can exceed 2^63-1 bytes, and such a result has no parts
 		}
 
-		if r.RetentionBytes+r.SegmentBytes+r.IndexBytes != r.PerPartitionBytes ||
+		if r.Unbounded || r.RetentionBytes+r.SegmentBytes+r.IndexBytes != r.PerPartitionBytes ||
 			r.PerPartitionBytes*r.Partitions*r.Copies != r.ReservedBytes {
 			t.Fatalf("parts do not add up: %+v", r)
 		}
@@ -202,7 +205,6 @@ func TestOf_ComponentsAddUpAndAreMonotonic(t *testing.T) {
 
 		more := in
 		more.Partitions++
-		retention, _ := in.Settings.Integer(topicconfig.RetentionBytes)
 		longer := in
 		longer.Settings = topicconfig.Settings{
 			topicconfig.RetentionBytes: strconv.FormatInt(retention+rapid.Int64Range(1, gib).Draw(t, "more"), 10),
@@ -210,8 +212,8 @@ func TestOf_ComponentsAddUpAndAreMonotonic(t *testing.T) {
 
 		for _, grown := range []reservation.Input{more, longer} {
 			g, err := rule.Of(grown)
-			if err == nil && !g.Unbounded && g.ReservedBytes < r.ReservedBytes {
-				t.Fatalf("%+v reserves less than %+v", g, r)
+			if err != nil || !g.Unbounded && g.ReservedBytes < r.ReservedBytes {
+				t.Fatalf("%+v reserves less than %+v: %v", g, r, err)
 			}
 		}
 

@@ -422,6 +422,9 @@ func (s *sequence) tryDamaged(planned []*simulatedTopic, kind damageKind, placem
 func (s *sequence) try(after *world, planned []*simulatedTopic, verdict planVerdict) trial {
 	blind := after.blindSpots(planned)
 	result := trial{verdict: verdict, outcome: s.judge(after, blind)}
+	if result.outcome == filledByBlindSpot && verdict == silent && s.exceedsPartitionLimit(after) {
+		result.outcome = tooManyReplicas // no blind spot excuses that
+	}
 	if result.outcome == filledByBlindSpot && result.isSilentOverfill() {
 		result.culprit = after.culprit(blind)
 	}
@@ -434,10 +437,13 @@ func (s *sequence) try(after *world, planned []*simulatedTopic, verdict planVerd
 	return result
 }
 
-// judge compares the cluster's future with and without a plan.
+// judge compares the cluster's future with and without a plan. Between clear room and a full disk, any verdict is
+// right, because the provider can only estimate the peak.
 func (s *sequence) judge(after *world, blind blindSpots) outcome {
 	with, without := after.forecast().play(lookAheadHours, blind), s.forecast().play(lookAheadHours, blind)
 
+	// A budget counts reservations, so it may reject a plan whose disks stay empty. TestRandomPlans_MatchOracle in e2e
+	// judges those rejections.
 	what := hadRoom
 	if s.quota.HasCapacity() {
 		what = other

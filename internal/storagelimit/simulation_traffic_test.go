@@ -76,6 +76,10 @@ func TestSimulation_HourlyTraffic(t *testing.T) {
 
 			for name, figure := range map[string]struct{ got, most float64 }{
 				"overfills pass silently": {got.overfills.percent(silent), bounds[kind].silent},
+				"overfills of a disk above its limit pass silently": {
+					got.alreadyAbove.percent(silent),
+					bounds[kind].silent,
+				},
 				"overfills come without notice": {
 					percent(got.unnoticed, got.overfills.all()),
 					bounds[kind].missed,
@@ -111,6 +115,7 @@ var (
 // trafficResult counts the trials of one event. Nights are those after plans that passed silently.
 type trafficResult struct {
 	overfills, roomy        verdictCounts
+	alreadyAbove            verdictCounts // overfills of a disk that is over its limit before the plan
 	unnoticed               int
 	roomyNights, nearNights nights
 }
@@ -119,6 +124,8 @@ type nights struct{ all, alarms int }
 
 func (n nights) percent() float64 { return percent(n.alarms, n.all) }
 
+// playTraffic does not judge peaks of 82 to 100%: so close to the limit and below a full disk, any verdict is right.
+// Warnings about plans with room have no bound either, because a busy day in the last week rightly causes one.
 func playTraffic(sources []trafficSource, kind, plans int) (result trafficResult) {
 	r := rand.New(rand.NewPCG(52, 1))
 	for i := range plans {
@@ -126,7 +133,10 @@ func playTraffic(sources []trafficSource, kind, plans int) (result trafficResult
 		isSilent := trial.verdict == silent
 
 		switch {
-		case !isUsable:
+		case !isUsable: // these are easier to see, and would flatter the other figures
+			if trial.peakPercent > 100 {
+				result.alreadyAbove[trial.verdict]++
+			}
 		case trial.peakPercent < 75:
 			result.roomy[trial.verdict]++
 			if isSilent && i%6 == 0 { // a sample, because each takes a month of checks

@@ -390,7 +390,7 @@ func TestCheck_LocalRetentionMatchesKafka(t *testing.T) {
 }
 
 var (
-	suggestion    = regexp.MustCompile(`Set [a-z.]+ to (?:at least |at most )?(-?[a-z0-9]+)`)
+	suggestion    = regexp.MustCompile(`[Ss]et ([a-z.]+) to (?:at least |at most )?(-?[a-z0-9]+)`)
 	secondSetting = regexp.MustCompile(`, and ([a-z.]+) to -2\.`)
 )
 
@@ -451,11 +451,12 @@ func TestCheck_SuggestedValuesAreValid(t *testing.T) {
 		problems := capabilities.Check(parseChange(change))
 		for _, p := range problems {
 			suggested := suggestion.FindStringSubmatch(p.Detail)
-			if suggested == nil {
+			if suggested == nil { // the fix has no value, or leaves it to the user
 				continue
 			}
 
-			followed := change + " " + p.At + "=" + suggested[1]
+			key, value := suggested[1], suggested[2]
+			followed := change + " " + key + "=" + value
 			if second := secondSetting.FindStringSubmatch(p.Detail); second != nil {
 				followed += " " + second[1] + "=-2"
 			}
@@ -468,7 +469,7 @@ func TestCheck_SuggestedValuesAreValid(t *testing.T) {
 			}
 
 			if capabilities.Service != nil &&
-				(!capabilities.Service.Allows(p.At) || capabilities.Service.Check(p.At, suggested[1]) != nil) {
+				(!capabilities.Service.Allows(key) || capabilities.Service.Check(key, value) != nil) {
 				t.Fatalf("%+v: the service rejects the suggested value", p)
 			}
 		}
