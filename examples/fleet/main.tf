@@ -15,10 +15,15 @@ terraform {
 locals {
   capacity = 1024 # GiB, for the topics of all teams
 
-  team    = terraform.workspace
-  prefix  = "${local.team}."
-  budgets = yamldecode(file("budgets.yaml"))
-  budget  = lookup(local.budgets, local.team, "${local.team} is not in budgets.yaml")
+  team   = terraform.workspace
+  prefix = "${local.team}."
+
+  # In GiB; null if invalid. OpenTofu cannot call parse_bytes in the configuration of the same provider.
+  budgets = {
+    for team, size in yamldecode(file("budgets.yaml")) :
+    team => try(tonumber(regex("^(\\S+?) *GiB$", size)[0]), null)
+  }
+  invalid_budgets = [for team, size in local.budgets : team if size == null]
 }
 
 # Set the brokers and the credentials in the environment.
@@ -29,8 +34,8 @@ provider "kafkastorage" {
 
   storage_quota {
     topic_prefix = local.prefix
-    # OpenTofu cannot call parse_bytes in the configuration of the same provider.
-    capacity_bytes = tonumber(trimsuffix(local.budget, "GiB")) * pow(1024, 3)
+    # Without a valid budget, one byte lets the plan reach the preconditions below, which explain the mistake.
+    capacity_bytes = try(local.budgets[local.team] * pow(1024, 3), 1)
     limit_percent  = 100
 
     disk_limit_percent = 85 # it would follow limit_percent
@@ -50,11 +55,15 @@ data "kafkastorage_topics" "existing" {
 
   lifecycle {
     precondition {
-      condition     = alltrue([for size in values(local.budgets) : endswith(size, "GiB")])
-      error_message = "Each size in budgets.yaml must be in GiB, such as 500GiB."
+      condition     = contains(keys(local.budgets), local.team)
+      error_message = "${local.team} is not in budgets.yaml. Add the team, or select another one with TF_WORKSPACE."
     }
     precondition {
-      condition     = local.capacity >= sum([for size in values(local.budgets) : tonumber(trimsuffix(size, "GiB"))])
+      condition     = length(local.invalid_budgets) == 0
+      error_message = "The budget of ${join(" and ", local.invalid_budgets)} must be in GiB, such as 500GiB."
+    }
+    precondition {
+      condition     = local.capacity >= sum([for size in values(local.budgets) : coalesce(size, 0)])
       error_message = "The budgets add up to more than the capacity of the cluster."
     }
   }

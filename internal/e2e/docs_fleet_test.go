@@ -4,14 +4,14 @@
 package e2e_test
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/google/go-cmp/cmp"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
@@ -30,43 +30,13 @@ func copyExample(t *testing.T, name string) *tftest.Workspace {
 }
 
 // fleet is a copy of examples/fleet, in which its commands run.
-type fleet struct{ *tftest.Workspace }
+type fleet struct{ terminal }
 
 func newFleet(t *testing.T, fake *kafkatest.Fake) fleet {
 	t.Helper()
-	w := copyExample(t, "fleet")
-	// Modules require terraform init, which requires an installed provider.
-	mirror := t.TempDir()
-	for _, host := range []string{"registry.terraform.io", "registry.opentofu.org"} {
-		version := filepath.Join(mirror, host, "kafkastorage/kafkastorage/0.0.1")
-		if err := os.MkdirAll(version, 0o700); err != nil {
-			t.Fatal(err)
-		}
-
-		platform := filepath.Join(version, runtime.GOOS+"_"+runtime.GOARCH)
-		if err := os.Symlink(must(tftest.ProviderDir()), platform); err != nil {
-			t.Fatal(err)
-		}
-	}
-
-	rc := fmt.Appendf(nil, "provider_installation {\n  filesystem_mirror {\n    path = %q\n  }\n}\n", mirror)
-	if err := os.WriteFile(w.Env["TF_CLI_CONFIG_FILE"], rc, 0o600); err != nil {
-		t.Fatal(err)
-	}
-
-	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], w.Env["KAFKASTORAGE_TLS_ENABLED"] = fake.Bootstrap(), "false"
-	w.Env["TF_CLI_ARGS"], w.Env["TF_CLI_ARGS_apply"] = "-no-color", "-auto-approve"
-	return fleet{w}
-}
-
-// shell runs commands as GitHub does.
-func (f fleet) shell(code int, commands string) tftest.Result {
-	f.T.Helper()
-	got := f.StartProgram("bash", "-ec", commands).Wait()
-	if got.Code != code {
-		f.T.Fatalf("%s: exit %d, want %d\n%s", commands, got.Code, code, got.Text)
-	}
-	return got
+	f := fleet{openTerminal(copyExample(t, "fleet"), fake)}
+	f.approveApplies()
+	return f
 }
 
 // step runs a step of the pipeline.
@@ -176,8 +146,53 @@ func TestDocs_FleetErrors(t *testing.T) {
 	got.Omits(t, "README")
 
 	f.shell(tftest.Success, "mv teams/orders.yaml teams/shipping.yaml")
-	f.step(tftest.Failure, "Find drift").Contains(t, `"shipping is not in budgets.yaml"`,
+	f.step(tftest.Failure, "Find drift").Contains(t, "shipping is not in budgets.yaml.",
 		"Error: teams/orders.yaml is missing, but the workspace orders has topics.")
+}
+
+// The export of the recipe writes sizes with a space, so budgets.yaml takes both spellings.
+func TestDocs_FleetBudgets(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	f := newFleet(t, kafkatest.StartFake(t, tieredFake()))
+	f.shell(tftest.Success, "terraform init")
+	plan := func(code int, budgets string) tftest.Result {
+		t.Helper()
+		f.WriteFiles(map[string]string{"budgets.yaml": budgets})
+		return f.shell(code, "TF_WORKSPACE=payments terraform plan")
+	}
+
+	// The report has the budget, and the saved plan has the changes.
+	file := reportTo(f.Workspace)
+	f.Env["TF_CLI_ARGS_plan"] = "-out=saved"
+	planned := func(budgets string) string {
+		t.Helper()
+		plan(tftest.Success, budgets)
+		report := file.take()
+		report.Contains(t, "| budget (200.0 GiB) |")
+		return report.Text + f.shell(tftest.Success, "TF_WORKSPACE=payments terraform show saved").Text
+	}
+	if diff := cmp.Diff(planned("payments: 200GiB"), planned("payments: 200 GiB")); diff != "" {
+		t.Errorf("the plans differ (-200GiB +200 GiB):\n%s", diff)
+	}
+
+	const needsGiB = "must be in GiB, such as 500GiB."
+	for budgets, message := range map[string]string{
+		"payments: 1TiB":                     "The budget of payments " + needsGiB,
+		"payments: 200 GB":                   "The budget of payments " + needsGiB,
+		"payments: 200":                      "The budget of payments " + needsGiB,
+		"payments: many GiB":                 "The budget of payments " + needsGiB,
+		"payments:":                          "The budget of payments " + needsGiB,
+		"payments: 200GiB\norders: 1 TiB":    "The budget of orders " + needsGiB,
+		"payments: 200 GiB\norders: 825 GiB": "The budgets add up to more than the capacity",
+		"orders: 600GiB":                     "payments is not in budgets.yaml.",
+	} {
+		got := plan(tftest.Failure, budgets)
+		got.Contains(t, message)
+		if n := got.Count("Error:"); n != 1 {
+			t.Errorf("%q has %d errors:\n%s", budgets, n, got.Text)
+		}
+	}
 }
 
 // Onboards a team with time-based retention as the README describes, then removes it.

@@ -4,10 +4,12 @@
 package e2e_test
 
 import (
+	"fmt"
 	"math/big"
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -75,6 +77,17 @@ func blockWith(page, text string) string {
 	return blocks[slices.IndexFunc(blocks, func(block string) bool { return strings.Contains(block, text) })]
 }
 
+// commandsAfter returns the first shell block that follows a text on a page.
+func commandsAfter(t *testing.T, page, text string) string {
+	t.Helper()
+	_, rest, _ := strings.Cut(page, text)
+	blocks := blocksOf(rest, "shell")
+	if len(blocks) == 0 {
+		t.Fatalf("the page has no commands after:\n%s", text)
+	}
+	return blocks[0]
+}
+
 // writeExample writes a configuration that points at the fake cluster, adding required_providers if it is missing.
 func writeExample(w *tftest.Workspace, fake *kafkatest.Fake, text string) {
 	skipUnsupported(w.T, text)
@@ -88,4 +101,44 @@ func writeExample(w *tftest.Workspace, fake *kafkatest.Fake, text string) {
 	if err := os.WriteFile(filepath.Join(w.Dir, "main.tf"), []byte(text), 0o600); err != nil {
 		w.T.Fatal(err)
 	}
+}
+
+// terminal runs commands as a page prints them.
+type terminal struct{ *tftest.Workspace }
+
+// openTerminal installs the provider, which terraform init requires, and names the cluster in the environment.
+func openTerminal(w *tftest.Workspace, c cluster) terminal {
+	t := w.T
+	t.Helper()
+	mirror := t.TempDir()
+	for _, host := range []string{"registry.terraform.io", "registry.opentofu.org"} {
+		version := filepath.Join(mirror, host, "kafkastorage/kafkastorage/0.0.1")
+		if err := os.MkdirAll(version, 0o700); err != nil {
+			t.Fatal(err)
+		}
+
+		platform := filepath.Join(version, runtime.GOOS+"_"+runtime.GOARCH)
+		if err := os.Symlink(must(tftest.ProviderDir()), platform); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	writeText(t, w.Env["TF_CLI_CONFIG_FILE"],
+		fmt.Sprintf("provider_installation {\n  filesystem_mirror {\n    path = %q\n  }\n}\n", mirror))
+	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"], w.Env["KAFKASTORAGE_TLS_ENABLED"] = c.Bootstrap(), "false"
+	w.Env["TF_CLI_ARGS"] = "-no-color"
+	return terminal{w}
+}
+
+// approveApplies stands in for a user who answers "yes".
+func (term terminal) approveApplies() { term.Env["TF_CLI_ARGS_apply"] = "-auto-approve" }
+
+// shell runs commands as GitHub does.
+func (term terminal) shell(code int, commands string) tftest.Result {
+	term.T.Helper()
+	got := term.StartProgram("bash", "-ec", commands).Wait()
+	if got.Code != code {
+		term.T.Fatalf("%s: exit %d, want %d\n%s", commands, got.Code, code, got.Text)
+	}
+	return got
 }
