@@ -135,3 +135,27 @@ func TestDocs_AnotherModuleReadsTheHeadroom(t *testing.T) {
 	fake.CreateTopic(t, "other", 41, map[string]string{"cleanup.policy": "compact"}) // 41 of 90 GiB
 	w.Plan(tftest.NoChanges).Contains(t, warning, "49.0 GiB left")
 }
+
+// The caller's topic has no records yet, so only its declared rate shows that it takes most of the budget: a week at
+// 110 KiB/s is 63 GiB of 100 GiB.
+func TestDocs_AnotherModuleCountsTheDeclaredRates(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.CreateTopic(t, "clicks", 1, nil)
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40, Topics: map[string]int64{"clicks": 0}})
+
+	example := readText(reservedStorageExamples + "data-source_module.tf")
+	call := regexp.MustCompile(`(?m)^#   (.*\n)`).FindAllStringSubmatch(example, -1)
+	caller := `locals { topics = { clicks = { throughput_bytes_per_second = 112640 } } }` + "\n"
+	for _, line := range call {
+		caller += line[1]
+	}
+
+	w := tftest.NewWorkspace(t, withQuota(fake, "kafka", 100<<30, "limit_percent = 100")+caller)
+	if err := os.Mkdir(filepath.Join(w.Dir, "service"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	w.WriteFiles(map[string]string{"service/main.tf": example})
+	w.MustRun(tftest.Success, "get")
+	w.Plan(tftest.NoChanges).Contains(t, "The service needs 50 GiB")
+}

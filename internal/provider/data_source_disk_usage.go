@@ -98,14 +98,14 @@ func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaReque
 			"wait_for": tfvalue.WaitForAttribute(),
 			"problems": schema.ListAttribute{
 				Computed: true, ElementType: types.StringType,
-				MarkdownDescription: "The findings of the nightly check, one for each cause. The list is empty if " +
-					"the cluster is healthy.",
+				MarkdownDescription: "The findings of the nightly check, one for each cause.",
 			},
 			"hours_until_limit": schema.Int64Attribute{
 				Computed: true,
-				MarkdownDescription: "Hours until the first disk (log directory), or the budget, exceeds its limit " +
-					"at the current write rates. The value is 0 if a limit is already exceeded. Null if no limit is " +
-					"reached within a year, or if neither a disk size nor a budget is known.",
+				MarkdownDescription: "Hours until the stored bytes exceed the limit of a disk (log directory) or of " +
+					"the budget, at the current write rates. The value is 0 if they already do, even if nothing " +
+					"grows. Null if no limit is reached within a year, or if neither a disk size nor a budget is " +
+					"known.",
 			},
 			"brokers": schema.ListNestedAttribute{
 				Computed: true,
