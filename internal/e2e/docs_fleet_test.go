@@ -71,7 +71,9 @@ func TestDocs_Fleet(t *testing.T) {
 
 	payments := readText(filepath.Join(f.Dir, "teams/payments.yaml"))
 	commands := blocksOf(strings.ReplaceAll(readText(filepath.Join(f.Dir, "README.md")), "\n   ", "\n"), "shell")
-	f.shell(tftest.Success, commands[0])
+	f.shell(tftest.Success, strings.ReplaceAll(commands[0], "team=payments", "team=new")).
+		Contains(t, "The team has no topics, or the principal lacks")
+	f.shell(tftest.Success, commands[0]).Omits(t, "Warning")
 	f.shell(tftest.Success, commands[1]).Contains(t, "Plan: 2 to import, 0 to add, 0 to change, 0 to destroy.")
 
 	f.edit("payments", func(imported string) string { return imported + payments })

@@ -94,6 +94,9 @@ func runExample(t *testing.T, block string, others []string) {
 	if strings.Contains(block, "name_regex") {
 		fake.CreateTopic(t, "payments.booked", 4, map[string]string{"retention.bytes": "2147483648"})
 	}
+	if strings.Contains(block, "import_blocks") { // which fails if no topic matches
+		fake.CreateTopic(t, "orders.created", 1, nil)
+	}
 
 	declared := ""
 	for _, named := range namesResource.FindAllStringSubmatch(block, -1) {
@@ -312,6 +315,25 @@ func TestDocs_ImportBlocksWorkForEveryName(t *testing.T) {
 	writeExample(w, fake, strings.Replace(block, `name_prefix = "orders."`, "", 1))
 	writeExample(w, fake, fmt.Sprint(w.Outputs()["import_blocks"]))
 	w.Plan(tftest.Changes, "-generate-config-out=topics.tf").Contains(t, "Plan: 6 to import, 0 to add, 0 to change")
+}
+
+func TestDocs_QueryEndsWithImportedTopics(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.CreateTopic(t, "payments.booked", 1, nil)
+
+	w := tftest.NewWorkspace(t, "")
+	w.UseNewest()
+	writeExample(w, fake, `provider "kafkastorage" {}`)
+	w.WriteFiles(map[string]string{"topics.tfquery.hcl": blocksOf(docs("list-resources/topic.md"), "terraform")[0]})
+	w.Env["TF_CLI_ARGS_apply"] = "-auto-approve"
+
+	var last tftest.Result
+	for command := range strings.Lines(commandsAfter(t, docs("guides/import.md"), ".tfquery.hcl")) {
+		last = w.MustRun(tftest.Success, strings.Fields(command)[1:]...)
+	}
+	last.Contains(t, "Resources: 1 imported, 0 added, 0 changed, 0 destroyed.")
 }
 
 func TestDocs_FirstTimelineExamplesHaveRealDates(t *testing.T) {

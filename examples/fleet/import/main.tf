@@ -19,6 +19,16 @@ data "kafkastorage_topics" "team" {
   name_prefix = "${var.team}."
 }
 
+# This only warns, because a new team has no topics.
+check "topics_are_visible" {
+  assert {
+    condition = (
+      length(data.kafkastorage_topics.team.names) > 0 && length(data.kafkastorage_topics.team.unreadable_topics) == 0
+    )
+    error_message = "The team has no topics, or the principal lacks Describe or DescribeConfigs on them."
+  }
+}
+
 locals {
   day = 86400000 # in milliseconds
 
