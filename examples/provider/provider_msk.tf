@@ -11,5 +11,5 @@ provider "kafkastorage" {
     }
   }
 
-  storage_quota {}
+  storage_quota {} # Express brokers and Serverless need capacity_bytes
 }

@@ -3,16 +3,16 @@
 mock_provider "kafkastorage" {
   mock_data "kafkastorage_reserved_storage" {
     defaults = {
-      capacity_bytes = 2199023255552 # 2 TiB
-      peak_bytes     = 1099511627776
-      headroom_bytes = 879609302220
+      capacity_bytes = 2000000000000 # 2 TB
+      peak_bytes     = 1000000000000
+      headroom_bytes = 800000000000
     }
   }
 }
 
 variables {
   bootstrap_servers = ["kafka.example.com:9093"]
-  capacity_bytes    = 2199023255552
+  capacity_bytes    = 2000000000000
 }
 
 run "every_topic_has_a_size_limit" {
