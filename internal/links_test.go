@@ -34,8 +34,8 @@ func TestDocs_LinksAndPictures(t *testing.T) {
 type clone struct {
 	dir          string
 	isInRegistry bool
-	// ownURL matches an address of a file. It captures a path in the repository, or else a page of the manual.
-	ownURL *regexp.Regexp
+	// repositoryURL and manualURL capture the path of a file or a page, which is empty for the start page.
+	repositoryURL, manualURL *regexp.Regexp
 }
 
 func checkLinks(t *testing.T, dir string) {
@@ -44,8 +44,10 @@ func checkLinks(t *testing.T, dir string) {
 	address := regexp.MustCompile(`(?m)^ADDRESSES := ([^/]+)/([^/]+)/`).FindStringSubmatch(makefile)
 	c := clone{
 		dir: dir, isInRegistry: strings.Contains(makefile, "\nIN_REGISTRY := true\n"),
-		ownURL: regexp.MustCompile(fmt.Sprintf(`^https://(?:github\.com/%[2]s/terraform-provider-kafkastorage/`+
-			`(?:blob|raw)/main/(.+)|%[1]s/providers/%[2]s/kafkastorage/latest/docs/([^.]+))$`, address[1], address[2])),
+		repositoryURL: regexp.MustCompile(fmt.Sprintf(
+			`^https://github\.com/%s/terraform-provider-kafkastorage(?:/(?:blob|raw)/main/(.+))?$`, address[2])),
+		manualURL: regexp.MustCompile(fmt.Sprintf(
+			`^https://%s/providers/%s/kafkastorage/latest/docs(?:/([^.]+))?$`, address[1], address[2])),
 	}
 
 	for _, pattern := range []string{"*.md", "docs/*.md", "docs/*/*.md", "examples/*/*.md"} {
@@ -82,12 +84,16 @@ func (c clone) resolves(t *testing.T, page, link string) bool {
 
 // fileAt returns the file that a link means, and whether every reader of the page can open it that way.
 func (c clone) fileAt(page, location string) (file string, isServed bool) {
-	own := c.ownURL.FindStringSubmatch(location)
-	switch {
-	case location == "":
+	if location == "" {
 		return page, true
-	case own != nil: // such an address is dead until the provider is published
-		return cmp.Or(own[1], "docs/"+own[2]+".md"), c.isInRegistry
+	}
+
+	// These addresses are dead until the provider is published.
+	if own := c.repositoryURL.FindStringSubmatch(location); own != nil {
+		return cmp.Or(own[1], "README.md"), c.isInRegistry
+	}
+	if own := c.manualURL.FindStringSubmatch(location); own != nil {
+		return "docs/" + cmp.Or(own[1], "index") + ".md", c.isInRegistry && own[1] != "index"
 	}
 
 	file = path.Join(path.Dir(page), location)
@@ -95,8 +101,9 @@ func (c clone) fileAt(page, location string) (file string, isServed bool) {
 		return file, true
 	}
 
-	// A registry only serves the pages under docs, and does not resolve relative links on the index page.
-	return file, page != "docs/index.md" && strings.HasPrefix(file, "docs/") && path.Ext(file) == ".md"
+	// A registry only serves the pages under docs, and does not resolve relative links on the index page. OpenTofu's
+	// only resolves those without a slash (docsProcessor.ts in opentofu/registry-ui).
+	return file, page != "docs/index.md" && !strings.Contains(location, "/") && path.Ext(file) == ".md"
 }
 
 // anchors derives an ID from each heading as GitHub does, and adds those that tfplugindocs writes.

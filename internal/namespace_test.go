@@ -90,6 +90,18 @@ func TestMakeRegistry(t *testing.T) {
 			t.Errorf("%s must keep %q, and not mention %q", file, kept, left)
 		}
 	}
+
+	installation := string(readFile(t, filepath.Join(dir, "docs/guides/installation.md")))
+	if introduction, _, _ := strings.Cut(installation, "\n## "); !strings.Contains(introduction, "you are done") {
+		t.Errorf("the installation guide does not begin by telling a registry's users to stop:\n%s", introduction)
+	}
+
+	const repository = "(https://github.com/acme/terraform-provider-kafkastorage)"
+	for _, page := range []string{"docs/guides/getting-started.md", "docs/guides/installation.md"} {
+		if !strings.Contains(string(readFile(t, filepath.Join(dir, page))), repository) {
+			t.Errorf("%s does not say which repository to clone", page)
+		}
+	}
 }
 
 var fromSource = regexp.MustCompile(`make (-C \S+ )?install|PROVIDER_\w+|setup-go|from source`)
