@@ -1,5 +1,4 @@
-# Set the brokers in KAFKASTORAGE_BOOTSTRAP_SERVERS. The provider reads the region from their names,
-# finds credentials as the AWS tools do, and assumes role_arn with them.
+# Set the brokers in KAFKASTORAGE_BOOTSTRAP_SERVERS. The provider finds the region and your AWS credentials.
 provider "kafkastorage" {
   platform = "msk" # also for Serverless; with Express brokers: msk_express
 

@@ -149,17 +149,26 @@ func TestDocs_TieredStorageErrors(t *testing.T) {
 	}
 }
 
-// The provider page must document the environment variables that the migration guide lists as shared.
+// The migration guide refers to the provider page for the environment variables of Mongey/kafka. The AWS SDK reads its
+// other variables itself.
 func TestDocs_SharedVariables(t *testing.T) {
 	t.Parallel()
-	for _, row := range tableRows(t, docs("guides/migrating.md"), "| `Mongey/kafka` |") {
-		if row[2] == "" || strings.HasPrefix(row[2], "`AWS_") && row[2] != "`AWS_ROLE_ARN`" {
-			continue // the AWS SDK reads its other variables itself
-		}
-
-		argument := strings.Split(row[1], "`")[1]
-		own := strings.ToUpper(strings.ReplaceAll(argument, ".", "_"))
-		if both := "`KAFKASTORAGE_" + own + "` or " + row[2]; !strings.Contains(docs("index.md"), both) {
+	for own, shared := range map[string]string{
+		"TLS_ENABLED":                "KAFKA_ENABLE_TLS",
+		"TLS_INSECURE_SKIP_VERIFY":   "KAFKA_SKIP_VERIFY",
+		"TLS_CA_PEM":                 "KAFKA_CA_CERT",
+		"TLS_CERTIFICATE_PEM":        "KAFKA_CLIENT_CERT",
+		"TLS_PRIVATE_KEY_PEM":        "KAFKA_CLIENT_KEY",
+		"TLS_PRIVATE_KEY_PASSPHRASE": "KAFKA_CLIENT_KEY_PASSPHRASE",
+		"SASL_MECHANISM":             "KAFKA_SASL_MECHANISM",
+		"SASL_USERNAME":              "KAFKA_SASL_USERNAME",
+		"SASL_PASSWORD":              "KAFKA_SASL_PASSWORD",
+		"SASL_OAUTH_TOKEN_URL":       "KAFKA_SASL_TOKEN_URL",
+		"SASL_OAUTH_SCOPES":          "KAFKA_SASL_OAUTH_SCOPES",
+		"SASL_AWS_REGION":            "KAFKA_SASL_IAM_AWS_REGION",
+		"SASL_AWS_ROLE_ARN":          "AWS_ROLE_ARN",
+	} {
+		if both := "`KAFKASTORAGE_" + own + "` or `" + shared + "`"; !strings.Contains(docs("index.md"), both) {
 			t.Errorf("the provider's page does not say %s", both)
 		}
 	}

@@ -152,6 +152,9 @@ func checkListBlocks(t *testing.T, text string) {
 	_, schema := schemas(t)
 	kind := listsTopics.FindStringSubmatch(text)[1]
 	page := docs("list-resources/" + strings.TrimPrefix(kind, "kafkastorage_") + ".md")
+	if strings.Contains(page, "[arguments](topic.md#schema)") {
+		page = docs("list-resources/topic.md")
+	}
 	for _, argument := range schema.ListResourceSchemas[kind].Block.Attributes {
 		if !strings.Contains(page, "- `"+argument.Name+"` (") || !strings.Contains(page, argument.Description) {
 			t.Errorf("the page of %s lacks %s: %s", kind, argument.Name, argument.Description)

@@ -70,7 +70,14 @@ func newUsageModel(usage traffic.Usage) usageModel {
 	}
 }
 
-// withUsage adds the attributes of a [usageModel].
+// asInTopic is an attribute of a [usageModel] whose rules the page of the topic data source has.
+func asInTopic(summary string) schema.Attribute {
+	return schema.Int64Attribute{
+		Computed: true, MarkdownDescription: summary + ", as in [kafkastorage_topic](topic.md#read-only).",
+	}
+}
+
+// withUsage adds the attributes of a [usageModel], with their full descriptions.
 func withUsage(attributes map[string]schema.Attribute) map[string]schema.Attribute {
 	for name, description := range map[string]string{
 		"disk_bytes": "Current size of all replicas on the brokers' disks, in bytes. Null without " +
@@ -130,7 +137,8 @@ func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaReque
 					},
 					"worst_case_bytes": schema.Int64Attribute{
 						Computed: true, MarkdownDescription: "Like `expected_bytes`, but with every replica just " +
-							"before Kafka deletes a segment. This is not a plan's worst case, because it assumes the " +
+							"before Kafka deletes a segment, which adds about half a segment. Unlike a plan's " +
+							"[worst case](../guides/storage-limit-reference.md#the-two-numbers), it assumes the " +
 							"usual write rates.",
 					},
 				}},
@@ -138,13 +146,17 @@ func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaReque
 			"topics": schema.ListNestedAttribute{
 				Computed:            true,
 				MarkdownDescription: "All topics on the brokers' disks, largest first.",
-				NestedObject: schema.NestedAttributeObject{Attributes: withUsage(map[string]schema.Attribute{
+				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
 					"name": schema.StringAttribute{Computed: true, MarkdownDescription: topicNameDescription},
 					"reserved_bytes": schema.Int64Attribute{
 						Computed:            true,
 						MarkdownDescription: reservedBytesDescription,
 					},
-				})},
+					"disk_bytes":                  asInTopic("Current size of all replicas"),
+					"remote_bytes":                asInTopic("Estimated size in the remote tier"),
+					"throughput_bytes_per_second": asInTopic("Average write rate"),
+					"settles_at_bytes":            asInTopic("The size that `disk_bytes` reaches"),
+				}},
 			},
 		},
 	}

@@ -87,14 +87,13 @@ func (d *reservedStorageDataSource) Schema(
 				Optional: true,
 				NestedObject: schema.NestedAttributeObject{Attributes: map[string]schema.Attribute{
 					"partitions": schema.Int64Attribute{
-						MarkdownDescription: "Number of partitions. Default: the topic's current number, or the " +
-							"cluster default for a new topic.",
-						CustomType: tfvalue.WholeNumber{}, Optional: true,
+						MarkdownDescription: "Number of partitions. Default: as in `kafkastorage_topic`.",
+						CustomType:          tfvalue.WholeNumber{}, Optional: true,
 						Validators: partitionsBounds,
 					},
 					"replication_factor": schema.Int64Attribute{
-						MarkdownDescription: "Number of replicas of each partition. Default (also with `-1`): the " +
-							"topic's current number, or the cluster default for a new topic.",
+						MarkdownDescription: "Number of replicas of each partition. Default: as in " +
+							"`kafkastorage_topic`.",
 						CustomType: tfvalue.WholeNumber{}, Optional: true,
 						Validators: replicationFactorBounds,
 					},
@@ -152,7 +151,7 @@ func (d *reservedStorageDataSource) Schema(
 			"limit_exceeded": schema.BoolAttribute{
 				Computed: true,
 				MarkdownDescription: "Whether the budget or a disk is above its limit, including `unreserved_bytes`, " +
-					"or the topic resources would reject the planned topics. `enforce` only rejects growth.",
+					"or the topic resources would reject the planned topics.",
 			},
 			"unbounded_topics": names("Names of existing and planned topics that have no size limit."),
 			"unreadable_topics": names("Names of topics whose settings cannot be read. The totals omit their " +

@@ -7,13 +7,6 @@ locals {
         "segment.bytes"   = 134217728  # 128 MiB
       }
     }
-    "orders.shipped" = {
-      partitions = 6
-      config = {
-        "retention.bytes" = 1073741824
-        "segment.bytes"   = 134217728
-      }
-    }
     "orders.state" = {
       partitions = 6
       config     = { "cleanup.policy" = "compact" }

@@ -1,6 +1,6 @@
 data "kafkastorage_retention_timeline" "orders" {
   topic = "orders"
-  start = "2026-01-31T06:00:00Z" # when the first record was written; without it, dates count from 1970
+  start = "2026-01-31T06:00:00Z" # without it, dates count from 1970
 }
 
 output "why_orders_are_still_there" {

@@ -2,7 +2,6 @@ data "kafkastorage_topic" "orders" {
   name = "orders"
 }
 
-# The effective value, and whether it is an override or inherited.
 output "orders_retention" {
   value = data.kafkastorage_topic.orders.settings["retention.ms"]
 }

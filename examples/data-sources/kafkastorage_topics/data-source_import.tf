@@ -1,4 +1,3 @@
-# Imports every topic that matches, exactly as it is: the plan shows no change.
 data "kafkastorage_topics" "payments" {
   name_regex = "^payments\\.(booked|accounts)"
 }

@@ -3,10 +3,6 @@ locals {
   reservation = provider::kafkastorage::reservation(local.topic, { platform = "kafka" })
 }
 
-output "segments" {
-  value = local.reservation.segments # 11
-}
-
 output "per_partition_bytes" {
   value = local.reservation.per_partition_bytes # 12041846784
 }

@@ -17,7 +17,3 @@ output "first_message_deleted_by" {
 output "no_message_older_than_ms" {
   value = local.timeline.worst_message_age.ms # 864300000
 }
-
-output "summary" {
-  value = local.timeline.summary
-}

@@ -3,7 +3,7 @@ resource "kafkastorage_access" "billing" {
 
   topics = {
     read  = ["orders.created", "orders.paid"]
-    write = ["billing.*"] # all topics that begin with "billing."
+    write = ["billing.*"]
   }
   groups = {
     read = ["billing"]

@@ -1,6 +1,5 @@
-# A default of 1 MiB/s for each user, and 5 MiB/s for the user "orders".
 resource "kafkastorage_client_quota" "users" {
-  for_each = { "<default>" = 1048576, orders = 5242880 }
+  for_each = { "<default>" = 1048576, orders = 5242880 } # 1 and 5 MiB/s
 
   user               = each.key
   producer_byte_rate = each.value

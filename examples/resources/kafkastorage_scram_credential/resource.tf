@@ -7,5 +7,5 @@ resource "kafkastorage_scram_credential" "orders" {
   username            = "orders"
   mechanism           = "SCRAM-SHA-512"
   password_wo         = var.orders_password
-  password_wo_version = 1 # change this value to rotate the password
+  password_wo_version = 1
 }

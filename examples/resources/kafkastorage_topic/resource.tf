@@ -9,7 +9,3 @@ resource "kafkastorage_topic" "audit" {
     "segment.bytes"   = 268435456  # 256 MiB
   }
 }
-
-output "reserved_by_audit" {
-  value = kafkastorage_topic.audit.reserved_bytes
-}

@@ -3,7 +3,3 @@ resource "kafkastorage_topic_tiered_storage" "audit" {
   local_retention_ms    = 86400000   # 1 day
   local_retention_bytes = 1073741824 # 1 GiB
 }
-
-output "audit_on_the_brokers" {
-  value = kafkastorage_topic_tiered_storage.audit.reserved_bytes
-}
