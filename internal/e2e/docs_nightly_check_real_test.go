@@ -22,6 +22,7 @@ type pagingJob struct {
 
 func newPagingJob(t *testing.T, c cluster) pagingJob {
 	t.Helper()
+	testenv.RequireTools(t, "jq")
 	page := docs("guides/nightly-check.md")
 	recipe := blockWith(page, `output "action"`)
 
