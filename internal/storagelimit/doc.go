@@ -6,8 +6,8 @@
 //
 // A [Ledger] starts from the cluster snapshot and receives one [Proposal] for each resource that Terraform plans. Each
 // topic counts with the larger of its current and planned size, because Terraform may apply growth before a deletion.
-// A topic's booking therefore only increases, and every limit that is exceeded stays exceeded. This is what makes the
-// verdict independent of the order of Terraform's calls.
+// A booking does not depend on the other topics, so the sums do not depend on the order of Terraform's calls. It only
+// decreases if a declared rate replaces a guess, or while an edit is tried for a message.
 //
 // Every limit is a named constraint: the budget, each disk, the partitions, and each broker's replicas. One function
 // turns a topic into an expected and a worst amount on each of them, the amounts add up, and one function judges the

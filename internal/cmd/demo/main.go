@@ -24,7 +24,7 @@ import (
 
 // teams is the number of other teams, with 14 topics each. That leaves room for any two of the quickstart's three
 // topics, so the plan fails in any order.
-const teams = 10
+const teams = 9
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -59,7 +59,7 @@ func run(ctx context.Context, root string, out io.Writer) error {
 		return err
 	}
 
-	fmt.Fprintf(out, `An IBM Event Streams instance of 2 TiB has %d topics of %d teams. Topics may reserve 90%% of it.
+	fmt.Fprintf(out, `An IBM Event Streams instance of 2 TB has %d topics of %d teams. Topics may reserve 90%% of it.
 Another team plans three more, with the configuration in examples/quickstart.
 
 1. The plan is rejected before anything is changed
@@ -109,7 +109,7 @@ func copyQuickstart(root, dir, bootstrap string) error {
 	}
 
 	variables, err := json.Marshal(map[string]any{
-		"bootstrap_servers": strings.Split(bootstrap, ","), "tls_enabled": false, "capacity_bytes": int64(2 << 40),
+		"bootstrap_servers": strings.Split(bootstrap, ","), "tls_enabled": false, "capacity_bytes": int64(2e12),
 	})
 	if err != nil {
 		return err

@@ -21,10 +21,10 @@ func TestDemo(t *testing.T) {
 
 	rest := out.String()
 	for _, want := range []string{
-		"Error: Storage limit", "on the 3 new topics", "3 changed topics counted", "1,843 GiB",
+		"Error: Storage limit", "on the 3 new topics", "3 changed topics counted", "1,676 GiB",
 		"\n  + \"retention.bytes\" = ",
 		"Plan: 3 to add, 0 to change, 0 to destroy.", "**Fits.** 3 topics change,",
-		"from 86% to 90% (limit 90%)",
+		"from 85% to 90% (limit 90%)",
 		"| `billing.invoices` | new | +",
 		"Apply complete! Resources: 3 added",
 	} {
