@@ -205,7 +205,8 @@ func TestConnection_OneCauseGetsOneReadableError(t *testing.T) {
 	fresh := tftest.WithProvider(t, login("wrong"))
 	fresh.Write(blocks)
 	got := fresh.Plan(tftest.Failure)
-	if got.Count(title) != 10 || got.Count(`with SASL PLAIN as "admin"`) != 10 || got.Count(problem.SeeOtherError) != 9 {
+	short := got.Count(problem.SeeOtherError)
+	if got.Count(title) != 10 || got.Count(`with SASL PLAIN as "admin"`) != 10 || short != 9 {
 		t.Errorf("want the cause in ten errors, one of them in full:\n%s", got.Text)
 	}
 }

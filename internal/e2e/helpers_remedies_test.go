@@ -105,7 +105,7 @@ func (p bulkPlan) edit(valuesOf func(bulkTopic) topicValues) (edited bulkPlan, t
 
 // Each of these sentences has its own topics, so nothing depends on what the message says before it.
 var (
-	topicSentence = regexp.MustCompile(`(?m)To fit, change topic "([\w.]+)": set (.*)\.$`)
+	topicSentence = regexp.MustCompile(`(?m)To fit, change only topic "([\w.]+)": set (.*)\.$`)
 	capSentence   = regexp.MustCompile(`(?m)(?:To fit, set|each topic needs, at most) (.*?)\.(?: [A-Z]|$)`)
 	keepSentence  = regexp.MustCompile(`Keep today's higher "?([a-z._]+)"? on (.*?)\.`)
 	leaveSentence = regexp.MustCompile(`Leave (.*?) as planned`)
@@ -113,7 +113,7 @@ var (
 		`Topic ("\w+") grows because .*)\. Undo that`)
 
 	writtenSetting = regexp.MustCompile(`([a-z._]+)"? = "?(\d+)`)
-	countedClause  = regexp.MustCompile(`^(?:the )?(\d+) (?:of the )?(new|growing) (\w+)`)
+	countedClause  = regexp.MustCompile(`^(?:the|these) (\d+) (new|growing) (\w+)`)
 )
 
 func valuesIn(text string) topicValues {

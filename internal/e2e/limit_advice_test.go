@@ -31,23 +31,24 @@ func adoptingSandbox(t *testing.T, existing bulkPlan, quota ...string) *tftest.W
 	return w
 }
 
-// 500 KiB/s for 7 days are 288 GiB and 12 segments. Two days of "payments" are only 6 GiB, but 6 of "orders" are 180.
+// 500 KiB/s for 7 days are 288 GiB and 12 segments. Two days of "payments" are 6 GiB, and six of "orders" 180.
 func TestAdvice_NamesWhatThePlanFreesIfThatIsEnough(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
 	payments, orders := existingTopic("payments", 6, 30), existingTopic("orders", 12, 7)
 	w := adoptingSandbox(t, slices.Concat(payments, orders))
-	const valueForClicks = `To fit, change topic "clicks": set "retention.ms" = `
+	const valueForClicks = `To fit, change only topic "clicks": set "retention.ms" = `
 	with := func(rate int64, others ...bulkPlan) string {
 		return slices.Concat(append(others, newTopic("clicks", rate, 12, 7))...).String()
 	}
 
-	trimmed, cut := payments.changed(topicValues{retentionMs: 28 * dayMs}), orders.changed(topicValues{retentionMs: dayMs})
+	trimmed := payments.changed(topicValues{retentionMs: 28 * dayMs})
 	got := expectRejection(w, with(500<<10, trimmed, orders), 2, valueForClicks)
 	tftest.Result{Text: got.Detail}.Omits(t, "shrinks", "first")
 	got = expectRejection(w, with(800<<10, orders), 1, valueForClicks)
 	tftest.Result{Text: got.Detail}.Omits(t, "deletes", "first")
 
+	cut := orders.changed(topicValues{retentionMs: dayMs})
 	expectRejection(w, with(500<<10, orders), 1, `This plan also deletes topic "payments"`, valueForClicks)
 	expectRejection(w, with(500<<10, payments, cut), 2, `This plan also shrinks topic "orders"`, valueForClicks)
 }
@@ -77,21 +78,22 @@ func TestAdvice_CapsOnlyTheTopicsThatMatter(t *testing.T) {
 	}{
 		"a tiny topic is spared": {
 			slices.Concat(busy, newTopic("zaudit", 10, 1, 365)),
-			[]string{`(6 days) on 8 of the new topics that exceed it: "busy0"`, `Leave topic "zaudit" as planned.`},
+			[]string{`(6 days) on these 8 new topics: "busy0"`, `Leave topic "zaudit" as planned.`},
 		},
 		"the deepest cut is named first": { // 365 days are 39 GiB, and each of the others has 69
 			slices.Concat(busy, newTopic("zaudit", 1300, 1, 365)),
-			[]string{`on the 9 new topics that exceed it: "zaudit", "busy0"`},
+			[]string{`on the 9 new topics that exceed this value: "zaudit", "busy0"`},
 		},
 		"a guess ignores the retention": {
 			slices.Concat(equalTopics("busy", 3, 140<<10, twoWeeks), equalTopics("guessed", 10, 0, twoWeeks)),
-			[]string{`on 3 of the new topics that exceed it: "busy0", "busy1" and "busy2". Leave topics "guessed0"`},
+			[]string{`on these 3 new topics: "busy0", "busy1" and "busy2". Leave topics "guessed0"`},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := limitedWorkspace(t, sandboxCluster(t), "kafka")
-			expectEditPasses(w, test.planned, expectRejection(w, test.planned.String(), len(test.planned), test.want...))
+			got := expectRejection(w, test.planned.String(), len(test.planned), test.want...)
+			expectEditPasses(w, test.planned, got)
 		})
 	}
 }
@@ -103,7 +105,7 @@ func TestAdvice_ShrinksSegmentsBeforeAnythingElse(t *testing.T) {
 	w := tftest.WithProvider(t, providerBlock(sandboxCluster(t).Bootstrap(), "storage_quota {}"))
 
 	for _, planned := range []bulkPlan{newTopic("t", 1<<20, 480, 2), newTopic("t", 768<<10, 200, 2)} {
-		got := expectRejection(w, planned.String(), 1, `To fit, change topic "t": set "segment.bytes" = `)
+		got := expectRejection(w, planned.String(), 1, `To fit, change only topic "t": set "segment.bytes" = `)
 		if edits := planned.follow(t, got.Detail); len(edits) > 0 {
 			w.ExpectPlan(edits[0].String())
 		}

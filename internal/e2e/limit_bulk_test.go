@@ -24,7 +24,7 @@ const (
 // bulkLimits are the arguments of storage_quota. The cluster has three disks of 1 TiB.
 var bulkLimits = []string{
 	"", "capacity_bytes = 3298534883328", "capacity_bytes = 2199023255552\naccounting = \"measured\"",
-	"max_partitions = 150", "max_replicas_per_broker = 150",
+	"max_partitions = 150", "max_replicas_per_broker = 150", strictQuota,
 	"capacity_bytes = 3298534883328\nmax_partitions = 150\nmax_replicas_per_broker = 160",
 }
 

@@ -110,7 +110,7 @@ func TestMeasured_FleetWithTimeBasedRetention(t *testing.T) {
 	known := `throughput_bytes_per_second = 1000000
   config = { "retention.ms" = 604800000 }`
 	w.Write(fleet + topic("known", 10, known))
-	w.Plan(tftest.Failure).Contains(t, titleLimit, "would fill broker 0 to 102%", "To fit, change topic")
+	w.Plan(tftest.Failure).Contains(t, titleLimit, "would fill broker 0 to 102%", "To fit, change only topic")
 	// Change an unrelated setting of the first topic, which has no overrides.
 	w.Write(strings.Replace(fleet, "jsondecode(\"{", "jsondecode(\"{\\\"flush.ms\\\":\\\"7\\\"", 1))
 	w.Plan(tftest.Changes).Omits(t, "Warning", "Error")

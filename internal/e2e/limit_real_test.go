@@ -145,7 +145,7 @@ func TestRealStorageLimit_SuggestsAModuleDefaultThatKeepsAllRecords(t *testing.T
 	w.Converge(root)
 
 	setDefault(14 * dayMs)
-	rejected := expectRejection(w, root, topics, "on the 15 growing topics that exceed it")
+	rejected := expectRejection(w, root, topics, "on the 15 growing topics that exceed this value")
 	suggested := valuesIn(capSentence.FindString(rejected.Detail))[retentionMs]
 	if suggested < 7*dayMs {
 		t.Errorf("the suggestion is less than half of what was asked for: %s", rejected.Detail)

@@ -54,7 +54,7 @@ func TestRemedy_CapsEqualTopics(t *testing.T) {
 	planned := equalTopics("t", 9, 57<<10, weekly())
 
 	expectEditPasses(w, planned, expectRejection(w, planned.String(), 9, "to 89%",
-		`To fit, set "retention.ms" = "432000000" (5 days) on the 9 new topics that exceed it: "t0", "t1"`))
+		`To fit, set "retention.ms" = "432000000" (5 days) on the 9 new topics that exceed this value: "t0", "t1"`))
 }
 
 func TestRemedy_EditsEnoughExistingTopics(t *testing.T) {
@@ -142,8 +142,8 @@ func TestRemedy_NamesWhatThePlanFreesBeforeTheFix(t *testing.T) {
 	named := func(name string, gibibytes int64) string { return topicAt("t", name, 3, keepsBytes(gibibytes<<30)) }
 	w.ApplyConfig(named("old", 52))
 
-	expectRejection(w, named("new", 52), 1, `This plan also deletes topic "old", which frees no room in the same `+
-		`plan. You can apply only that first`, `To fit, change topic "new": set`)
+	expectRejection(w, named("new", 52), 1, `This plan also deletes topic "old", which only frees room for later `+
+		`plans. If you intend that, you can apply it first`, `To fit, change only topic "new": set`)
 	expectRejection(w, named("old", 5)+topic("new", 3, keepsBytes(52<<30)), 2, `This plan also shrinks topic "old",`)
 	got := expectRejection(w, named("old", 52)+topic("new", 3, keepsBytes(52<<30)), 1)
 	tftest.Result{Text: got.Detail}.Omits(t, "deletes", "shrinks")

@@ -74,7 +74,7 @@ func expectLargestTopicNamed(t *testing.T, c cluster) {
 	skipIfIncomplete(t, got, 31)
 	got.Contains(t, "the topics need 109.6 GiB, which is 19.6 GiB above the limit",
 		`Topic "large" adds the most: 62.8 GiB.`,
-		`To fit, change topic "large": set "retention.bytes" = "42949672960" (40.0 GiB)`)
+		`To fit, change only topic "large": set "retention.bytes" = "42949672960" (40.0 GiB)`)
 	got.Omits(t, "so far")
 	w.ExpectPlan(small+topic("large", 1, keepsBytes(40<<30)), "31 to add")
 }
@@ -91,7 +91,7 @@ func TestWholePlan_CapsAllTopicsIfNoneIsTheCause(t *testing.T) {
 	w := tftest.WithProvider(t, eventStreams(fake, 100<<30, "limit_percent = 85"))
 	w.Write(manyTopics("t", 100, keepsBytes(1<<30)))
 	report := reportTo(w)
-	const capped = "(320.0 MiB) on the 100 new topics that exceed it" // with a segment and indexes, 852 of 870 MiB
+	const capped = "(320.0 MiB) on the 100 new topics" // with a segment and indexes, 852 of 870 MiB
 
 	for enforcement, code := range map[string]int{"error": tftest.Failure, "warn": tftest.Changes} {
 		w.Env["KAFKASTORAGE_ENFORCEMENT"] = enforcement

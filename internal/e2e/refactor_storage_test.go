@@ -22,8 +22,8 @@ const (
 	monthLocally  = "local_retention_ms = 2592000000" + allowRemoteDeletion
 )
 
-// monthlyCluster has disks of 1 TiB, the tiered topics "t" and "u" that get some GiB a day each, and the untiered and
-// empty topic "other".
+// monthlyCluster has disks of 1 TiB, the tiered topics "t" and "u" that get some GiB a day each, and the untiered
+// and empty topic "other".
 func monthlyCluster(t *testing.T, dailyGiB int64) *kafkatest.Fake {
 	t.Helper()
 	daily := dailyGiB << 30
@@ -54,7 +54,7 @@ func waysToKeepMoreLocally() map[string]refactoring {
 	inConfig := func(settings string) string {
 		return topic("t", 1, "config = { "+monthInConfig+", "+settings+" }"+allowRemoteDeletion)
 	}
-	const noCopying = `, "remote.log.copy.disable" = true`
+	const disabled, noCopying = "enabled = false" + allowRemoteDeletion, `, "remote.log.copy.disable" = true`
 	ownTiering := inConfig(tieredOn + `, "local.retention.ms" = 604800000`)
 
 	return map[string]refactoring{
@@ -65,7 +65,7 @@ func waysToKeepMoreLocally() map[string]refactoring {
 		"another topic, unknown":       {before: byName, after: unknownName + tiered(unknownT, weekLocally)},
 		"another topic creating first": {before: byName, after: tiered(`"other"`, weekLocally+createFirst)},
 
-		"disabled":                {before: both, after: own + tiered(reference, "enabled = false"+allowRemoteDeletion)},
+		"disabled":                {before: both, after: own + tiered(reference, disabled)},
 		"copying disabled":        {before: both, after: own + tiered(reference, "copy_disabled = true")},
 		"local retention raised":  {before: both, after: own + tiered(reference, monthLocally)},
 		"local retention omitted": {before: both, after: own + tiered(reference, "")},

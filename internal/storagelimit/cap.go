@@ -38,22 +38,7 @@ func (e excess) dwarfingTheRest() (largest []*booking) {
 // capOn tries each dial on some topics. A cap is at least modest, or a quarter of the highest planned value.
 func (e excess) capOn(s search, topics []*booking, areAll bool) *remedy {
 	for _, d := range s.dials {
-		var positions []position
-		var highest int64
-		for _, b := range topics {
-			p, ok := e.ledger.positionOn(d, b)
-			if !ok {
-				continue
-			}
-
-			if d == sizeDial && p.planned == noLimit { // a cap lowers size limits, but introduces none
-				p.today = noLimit
-			}
-			if p.planned > p.today {
-				highest = max(highest, p.most+1)
-			}
-			positions = append(positions, p)
-		}
+		positions, highest := e.ledger.positionsToCap(d, topics)
 		if highest == 0 {
 			continue
 		}
@@ -62,11 +47,30 @@ func (e excess) capOn(s search, topics []*booking, areAll bool) *remedy {
 		isTaken := slices.ContainsFunc(positions, func(p position) bool { return p.takes(bound.value) })
 		if ok && isTaken && (d.costsNothing() || e.isFair(half, bound.edits...)) {
 			found := s.capAt(bound, positions)
-			found.areAll = areAll && (len(positions) == len(topics) || d != segmentDial)
+			found.areAll = areAll && (d != segmentDial || len(positions) == len(topics)) // others have segments too
 			return found
 		}
 	}
 	return nil
+}
+
+// positionsToCap returns the topics that have a dial, and the highest value that the plan raises one of them to.
+func (l *Ledger) positionsToCap(d dial, topics []*booking) (positions []position, highest int64) {
+	for _, b := range topics {
+		p, ok := l.positionOn(d, b)
+		if !ok {
+			continue
+		}
+
+		if d == sizeDial && p.planned == noLimit { // a cap lowers size limits, but introduces none
+			p.today = noLimit
+		}
+		if p.planned > p.today {
+			highest = max(highest, p.most+1)
+		}
+		positions = append(positions, p)
+	}
+	return positions, highest
 }
 
 // capAt sorts topics by what a bound means for them, the deepest cut first. Those that have more today must not get the

@@ -126,8 +126,8 @@ func (e excess) describeFreeing() string {
 	if len(shrunk) > 0 {
 		changes = append(changes, "shrinks "+nameTopics(shrunk))
 	}
-	return fmt.Sprintf("This plan also %s, which frees no room in the same plan. You can apply only that first, and "+
-		"plan again once Kafka has freed the room.\n", strings.Join(changes, ", and "))
+	return fmt.Sprintf("This plan also %s, which only frees room for later plans. If you intend that, you can apply "+
+		"it first, and plan the rest once Kafka has freed the room.\n", strings.Join(changes, ", and "))
 }
 
 func describeChanges(b *booking) string { return strings.Join(changesOf(b), " and ") }

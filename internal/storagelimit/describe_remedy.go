@@ -21,7 +21,7 @@ import (
 func (l *Ledger) describeRemedy(r *remedy, on *constraint) string {
 	switch r.action {
 	case editTopic:
-		return fmt.Sprintf("To fit, change %s: set %s.", nameTopics(r.topics), l.describeOptions(r.options))
+		return fmt.Sprintf("To fit, change only %s: set %s.", nameTopics(r.topics), l.describeOptions(r.options))
 	case capTopics:
 		return "To fit, set " + describeCap(r) + "." + describeExceptions(r)
 	case limitSizes:
@@ -120,9 +120,9 @@ func describeCapped(r *remedy, group []assignment) string {
 	}
 
 	if slices.ContainsFunc(r.spared, func(b *booking) bool { return hasExisting || !b.topic.exists }) {
-		return fmt.Sprintf("%d of the %s topics that exceed it: %s", len(topics), which, listTopics(topics))
+		return fmt.Sprintf("these %d %s topics: %s", len(topics), which, listTopics(topics))
 	}
-	return fmt.Sprintf("the %d %s topics that exceed it: %s", len(topics), which, listTopics(topics))
+	return fmt.Sprintf("the %d %s topics that exceed this value: %s", len(topics), which, listTopics(topics))
 }
 
 // describeGrowth says why some existing topics grow.

@@ -65,8 +65,8 @@ func TestExcess_IsTheSameInAnyOrderAndItsFixPasses(t *testing.T) {
 		capacity(6*gib, 85), measured, {MaxPartitions: 80}, {MaxReplicasPerBroker: 27},
 	}
 	enforcements := []storagelimit.Enforcement{storagelimit.Error, storagelimit.Warn, storagelimit.Strict}
-	fix := regexp.MustCompile(`To fit, change topic "(\w+)": set ([^\n]*)`)
-	capFix := regexp.MustCompile(`To fit, set ([^\n]*?) on (?:the \d+|\d+ of|topics?) `)
+	fix := regexp.MustCompile(`To fit, change only topic "(\w+)": set ([^\n]*)`)
+	capFix := regexp.MustCompile(`To fit, set ([^\n]*?) on (?:the \d+|these \d+|topics?) `)
 
 	cases, followed := casesOr(t, 120), 0
 	for seed := range cases {

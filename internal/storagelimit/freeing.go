@@ -80,8 +80,8 @@ func (e excess) fitsOnceFreed(topics []*booking) bool {
 	return true
 }
 
-// fitsInTwoSteps reports whether a change adds replicas and also lowers the retention of stored records, and is only too
-// large because the new replicas would copy those.
+// fitsInTwoSteps reports whether a change adds replicas and also lowers the retention of stored records, and is only
+// too large because the new replicas would copy those.
 func (e excess) fitsInTwoSteps(b *booking) bool {
 	t, after := b.topic, e.ledger.cluster.BoundsOf(b.state)
 	keepsLess := t.Bounds.RetentionMs.Exceeds(after.RetentionMs) ||

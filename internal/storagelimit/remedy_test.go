@@ -34,7 +34,7 @@ func remedyScenarios() (all []scenario) {
 	add("equal topics share a small cut", disks(), measured, `(8 days) on the 10 new topics`,
 		several("t", 10, timed(9), rate/10))
 	add("the largest of several keeps half", disks(), measured,
-		`adds the most: 2.9 GiB. To fit, change topic "large": set "retention.ms" = "864000000" (10 days)`,
+		`adds the most: 2.9 GiB. To fit, change only topic "large": set "retention.ms" = "864000000" (10 days)`,
 		one("large", timed(15), rate/5), several("t", 10, timed(13), rate/20))
 	add("two topics dwarf the rest", disks(), measured, `(4 days) on topics "t0" and "t1".`,
 		several("t", 2, timed(30), rate), several("small", 3, timed(30), rate/1000))
@@ -52,7 +52,7 @@ func remedyScenarios() (all []scenario) {
 	// Each existing topic is written at 30 MiB a day.
 	existing := disks().with("longer", timed(5), 30*mib, 3*day).with("shorter", timed(9), 30*mib, 3*day)
 	add("a cap takes nothing that a topic has", existing, measured,
-		`(2 days) on the 4 new topics that exceed it: "t0", "t1", "t2" and "t3". Keep today's higher `+
+		`(2 days) on the 4 new topics that exceed this value: "t0", "t1", "t2" and "t3". Keep today's higher `+
 			`"retention.ms" on topic "longer". Leave topic "shorter" as planned.`,
 		several("t", 4, timed(7), rate), one("longer", timed(7), 0), one("shorter", topic(3, 2, 8*day, unlimited), 0))
 
@@ -62,7 +62,7 @@ func remedyScenarios() (all []scenario) {
 
 	tiered := topic(3, 1, 90*day, unlimited, "remote.storage.enable=true", fmt.Sprint("local.retention.ms=", 7*day))
 	add("a cap spares the remote tier", disks(), measured,
-		`on the 2 new untiered topics that exceed it: "a0" and "a1", and "local.retention.ms" = "172800000"`,
+		`on the 2 new untiered topics that exceed this value: "a0" and "a1", and "local.retention.ms" = "172800000"`,
 		several("a", 2, timed(7), rate), several("b", 2, tiered, rate))
 
 	// The topic is created before its second resource makes it tiered.
