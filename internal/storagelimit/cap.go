@@ -27,7 +27,7 @@ func (e excess) capAll(s search) *remedy {
 // dwarfingTheRest returns the three or two largest topics, if each adds more than twice as much as all smaller ones.
 func (e excess) dwarfingTheRest() (largest []*booking) {
 	rest := e.added
-	for i, b := range e.growers[:min(3, len(e.growers)-1)] {
+	for i, b := range e.growers[:min(3, max(0, len(e.growers)-1))] {
 		if rest -= e.addedBy(b); i > 0 && half.of(e.addedBy(b)) > rest {
 			largest = e.growers[:i+1]
 		}

@@ -159,12 +159,3 @@ func (a assignment) write(remark string) string {
 	}
 	return fmt.Sprintf(`%s = "%d" (%s%s)`, a.name(), a.value, text, remark)
 }
-
-func (p position) topic() *booking { return p.booking }
-
-func bookingsOf[T interface{ topic() *booking }](positions []T) (bookings []*booking) {
-	for _, p := range positions {
-		bookings = append(bookings, p.topic())
-	}
-	return bookings
-}

@@ -61,8 +61,8 @@ func (c Checker) CheckRemoval(topic string) []problem.Problem {
 	return append(warnUnknownGrowth(c.Ledger, b.untiered), c.CheckUntiered()...)
 }
 
-// CheckUntiered warns, once, if the limit would reject the plan so far, were it to set enabled = false instead of
-// deleting tiered storage resources. Any change can cause that, not only such a deletion.
+// CheckUntiered warns, once, if the plan so far exceeds a limit together with the growth of untiered topics. Any change
+// can cause that, not only such a deletion.
 func (c Checker) CheckUntiered() []problem.Problem {
 	l := c.Ledger
 	over := slices.DeleteFunc(slices.Clone(l.storage), func(on *constraint) bool {
@@ -80,7 +80,7 @@ func (c Checker) CheckUntiered() []problem.Problem {
 
 	found.Detail = fmt.Sprintf("Without tiered storage, the brokers keep all records of %s, which would fill %s to "+
 		"at least %s. The limit is %s.\n"+
-		"If this run also deletes a topic, the warning does not apply to it. Otherwise, keep its "+
+		"Ignore this warning for a topic that this run also deletes. For any other topic, keep its "+
 		"kafkastorage_topic_tiered_storage resource, or add storage.",
 		nameTopics(l.ranked(func(b *booking) int64 { return b.untieredOn(on) })), on.name(),
 		on.describeFill(&filled), on.describeLimit())
