@@ -132,6 +132,11 @@ func followSuggestions(w *tftest.Workspace, wanted sizedTopic) (edits []sizedTop
 	}
 	t.Logf("%s%s%s", w.Header, wanted, sentence[0])
 
+	if kept := keepSentence.FindStringSubmatch(got.Flat()); kept != nil { // only wanted can be an existing topic
+		today := map[string]int64{retentionMs: 7 * dayMs, "partitions": 12}
+		wanted = wanted.with(kept[1], today[kept[1]])
+	}
+
 	for option := range strings.SplitSeq(sentence[2], ", or ") {
 		followed := wanted.following(sentence[1], option, func(value int64) int64 { return value })
 		doubled := wanted.following(sentence[1], option, func(value int64) int64 { return 2*value + 1 })
