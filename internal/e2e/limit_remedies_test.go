@@ -142,8 +142,8 @@ func TestRemedy_NamesWhatThePlanFreesBeforeTheFix(t *testing.T) {
 	named := func(name string, gibibytes int64) string { return topicAt("t", name, 3, keepsBytes(gibibytes<<30)) }
 	w.ApplyConfig(named("old", 52))
 
-	expectRejection(w, named("new", 52), 1, `This plan also deletes topic "old", which only frees room for later `+
-		`plans. If you intend that, you can apply it first`, `To fit, change only topic "new": set`)
+	expectRejection(w, named("new", 52), 1, `This plan also deletes topic "old", but a plan cannot use the room `+
+		`that it frees. If you intend that change`, `To fit, change only topic "new": set`)
 	expectRejection(w, named("old", 5)+topic("new", 3, keepsBytes(52<<30)), 2, `This plan also shrinks topic "old",`)
 	got := expectRejection(w, named("old", 52)+topic("new", 3, keepsBytes(52<<30)), 1)
 	tftest.Result{Text: got.Detail}.Omits(t, "deletes", "shrinks")

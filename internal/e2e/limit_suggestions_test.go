@@ -100,8 +100,8 @@ func busyCluster(t *testing.T, otherGiB int64) *kafkatest.Fake {
 }
 
 var (
-	suggestionSentence = regexp.MustCompile(`(?:To fit,|size limit that)(?: change only)?(?: topic ("\w+")| each topic)?` +
-		`(?::? set| needs, at most) (.*?)\.(?: |$)`)
+	suggestionSentence = regexp.MustCompile(`(?:To fit,|size limit that)(?: change only)?` +
+		`(?: topic ("\w+")| each topic)?(?::? set| needs, at most) (.*?)\.(?: |$)`)
 	suggestedSetting = regexp.MustCompile(`([a-z.]+)"? = "?(\d+)`)
 )
 

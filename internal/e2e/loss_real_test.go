@@ -268,7 +268,7 @@ func TestRealLoss_UsedConsentKeepsRecords(t *testing.T) {
 
 	const renewed = `allow_data_loss = { "retention.ms" = "86400000 #2" }`
 	w.Apply(tftest.Failure).Contains(t, titleNotAllowed, "differs from what was applied", renewed,
-		`To keep the records, set "retention.ms" = "2592000000".`)
+		`To keep the records of topic "t", set "retention.ms" = "2592000000".`)
 	c.awaitRetentionCheck(&rounds)
 	c.expectOverrides("t", raised)
 	if records := c.ConsumeAll(t, "t"); records != 2 {

@@ -230,7 +230,7 @@ func (l Loss) howToKeep() string {
 	for _, key := range l.causes {
 		settings = append(settings, fmt.Sprintf("%q = %q", key, l.live.Settings[key]))
 	}
-	return "To keep the records, set " + strings.Join(settings, " and ") + "."
+	return fmt.Sprintf("To keep the records of topic %q, set %s.", l.topic, strings.Join(settings, " and "))
 }
 
 // WarnUnknownLoss warns at plan time about an unknown setting, because a warning during apply comes too late.

@@ -47,7 +47,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		{
 			"shorter", "", "retention.ms=86400000", 10 * gib, list(full),
 			"stores 10.0 GiB. With retention.ms = 86400000 (1 day), Kafka deletes up to 6.0 GiB of it. " +
-				`To keep the records, set "retention.ms" = "604800000".`,
+				`To keep the records of topic "t", set "retention.ms" = "604800000".`,
 		},
 		{"shorter, nothing is that old", "", "retention.ms=86400000", 10 * gib, list(young), ""},
 		{
@@ -65,7 +65,7 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		{
 			"line removed", "retention.ms=-1", "", 10 * gib, list(full),
 			"With retention.ms = 604800000 (7 days, the cluster's default), Kafka deletes up to 6.0 GiB of it. " +
-				`To keep the records, set "retention.ms" = "-1".`,
+				`To keep the records of topic "t", set "retention.ms" = "-1".`,
 		},
 		{"line removed, default is longer", "retention.ms=5", "", 10 * gib, list(full), ""},
 		{"another spelling", "retention.ms=5", "retention.ms=05", 10 * gib, list(full), ""},
@@ -79,13 +79,13 @@ func TestLoss_EachKindOfChange(t *testing.T) {
 		{"both", "", "retention.ms=86400000 retention.bytes=1073741824", 10 * gib, list(full), "up to 9.0 GiB"},
 		{
 			"shorter and larger", "retention.bytes=5", "retention.ms=5 retention.bytes=6", 10 * gib, list(full),
-			`With retention.ms = 5, Kafka deletes up to 6.0 GiB of it. To keep the records, set "retention.ms"`,
+			`With retention.ms = 5, Kafka deletes up to 6.0 GiB of it. To keep the records of topic "t", set`,
 		},
 
 		{
 			"compact removed", compact, "cleanup.policy=delete", 5 << 10, list(young),
 			"stores 5.0 KiB. With cleanup.policy = delete, Kafka deletes records older than 7 days. " +
-				`To keep the records, set "cleanup.policy" = "compact".`,
+				`To keep the records of topic "t", set "cleanup.policy" = "compact".`,
 		},
 		{"policy override removed", compact, "", 5, list(young), "cleanup.policy = delete (the cluster's default)"},
 		{"compact removed, limited", compact, "retention.bytes=1", 5, list(young), "or beyond retention.bytes"},

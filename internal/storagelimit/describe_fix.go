@@ -126,8 +126,9 @@ func (e excess) describeFreeing() string {
 	if len(shrunk) > 0 {
 		changes = append(changes, "shrinks "+nameTopics(shrunk))
 	}
-	return fmt.Sprintf("This plan also %s, which only frees room for later plans. If you intend that, you can apply "+
-		"it first, and plan the rest once Kafka has freed the room.\n", strings.Join(changes, ", and "))
+	return fmt.Sprintf("This plan also %s, but a plan cannot use the room that it frees. If you intend that "+
+		"change, you can apply it alone, and plan the rest once Kafka has freed the room.\n",
+		strings.Join(changes, ", and "))
 }
 
 func describeChanges(b *booking) string { return strings.Join(changesOf(b), " and ") }

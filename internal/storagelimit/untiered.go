@@ -80,7 +80,7 @@ func (c Checker) CheckUntiered() []problem.Problem {
 
 	found.Detail = fmt.Sprintf("Without tiered storage, the brokers keep all records of %s, which would fill %s to "+
 		"at least %s. The limit is %s.\n"+
-		"Ignore this warning for a topic that this run also deletes. For any other topic, keep its "+
+		"This does not apply if the run also deletes the topic itself. Otherwise, keep the "+
 		"kafkastorage_topic_tiered_storage resource, or add storage.",
 		nameTopics(l.ranked(func(b *booking) int64 { return b.untieredOn(on) })), on.name(),
 		on.describeFill(&filled), on.describeLimit())
