@@ -92,8 +92,8 @@ func (d *reservedStorageDataSource) Schema(
 						Validators: partitionsBounds,
 					},
 					"replication_factor": schema.Int64Attribute{
-						MarkdownDescription: "Number of replicas of each partition. Default: as in " +
-							"`kafkastorage_topic`.",
+						MarkdownDescription: "Number of replicas of each partition. Default (also with `-1`): as " +
+							"in `kafkastorage_topic`.",
 						CustomType: tfvalue.WholeNumber{}, Optional: true,
 						Validators: replicationFactorBounds,
 					},

@@ -43,7 +43,7 @@ func diskScenarios() []scenario {
 	add("the rack leaves no choice", large().resize(1, 200*mib, 115*mib).edit(func(f *fixture) {
 		f.Brokers[0].Rack, f.Brokers[1].Rack, f.Brokers[2].Rack = "a", "b", "a"
 	}), measured, rejected, "fill broker 1", change("a", week(1, 2), 0))
-	add("new replicas copy the old log", disks().idle("a", week(3, 1), 79*mib), measured, rejected,
+	add("new replicas copy the old log", disks().with("a", week(3, 1), 79*mib, 7*day), measured, rejected,
 		`lower retention of topic "a" first`, change("a", kept(3, 3, 7*day, 20*mib), 0))
 
 	largerFollower := disks().idle("a", week(1, 2), 10*mib).edit(func(f *fixture) {
