@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
@@ -178,7 +179,15 @@ func TestRealConnection_OneErrorNamesTheSetting(t *testing.T) {
 			if test.setting != "" {
 				test.setting = "Provider argument: " + test.setting
 			}
-			w.ExpectError(topic("a", 1, "")+topic("b", 1, ""), test.title, test.setting).Omits(t, secrets...)
+			w.Write(topic("a", 1, "") + topic("b", 1, ""))
+
+			got := w.Plan(tftest.Failure)
+			got.Contains(t, test.setting)
+			got.Omits(t, secrets...)
+			all, titled := got.Count("Error:"), got.Count("Error: "+test.title)
+			if all != 2 || titled != 2 || got.Count(problem.SeeOtherError) != 1 {
+				t.Errorf("want the cause in two errors, one of them in full:\n%s", got.Text)
+			}
 		})
 	}
 }

@@ -140,7 +140,7 @@ func TestOneError_WhateverTerraformPlans(t *testing.T) {
 	}
 
 	large := topic("orders", 12, `config = { "retention.ms" = 7776000000 }`)
-	w.ExpectError(applied.String()+large+tiered(`"orders"`, "local_retention_ms = 5184000000"), titleLimit)
+	w.ExpectError(applied.String()+large+tiered(`"orders"`, oneDayLocally), titleLimit)
 }
 
 // The 36 GiB hold 23 partitions of 1.56 GiB. The plan adds 12 of them, but another workspace then takes all but some.
