@@ -78,9 +78,12 @@ func (t *Topics) createWhenNameIsFree(ctx context.Context, spec NewTopic) (creat
 	send := func(ctx context.Context) (err error) {
 		began := time.Now()
 		created, err = t.conn.sendCreate(ctx, spec, false)
-		// Kafka checks for an existing topic before the quota, so throttling proves that nothing was created.
-		isDecided := err == nil || IsThrottled(err)
-		uncertain = !isDecided && (uncertain || IsUndecided(err) || t.mayHaveRepeated(ctx, began))
+		if IsThrottled(err) { // this request created nothing, but the broker may yet execute an abandoned one
+			uncertain = uncertain || t.conn.HasLostCreationSince(began)
+			return err
+		}
+
+		uncertain = err != nil && (uncertain || IsUndecided(err) || t.mayHaveRepeated(ctx, began))
 		return err
 	}
 

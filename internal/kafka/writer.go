@@ -32,9 +32,9 @@ func newWriter(c *connection, cluster *ClusterReader) *writer {
 	return w
 }
 
-// write calls send and retries retriable errors for up to the request timeout. Throttling (KIP-599) is a sign of a
-// healthy cluster, so it is retried until ctx ends. A request in flight is never canceled, because its result must not
-// be lost. factor is the number of brokers that the write requires.
+// write calls send and retries retriable errors for up to the request timeout, not counting the wait for its turn.
+// Throttling (KIP-599) is a sign of a healthy cluster, so it is retried until ctx ends. A request in flight is never
+// canceled, because its result must not be lost. factor is the number of brokers that the write requires.
 func (w *writer) write(ctx context.Context, factor int64, send func(context.Context) error) error {
 	w.wrote.Store(true)
 	deadline := time.Now().Add(w.conn.RequestTimeout())
@@ -42,9 +42,14 @@ func (w *writer) write(ctx context.Context, factor int64, send func(context.Cont
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		if !w.conn.AwaitThrottling(ctx) {
+
+		queued := time.Now()
+		endTurn, ok := w.conn.AwaitTurn(ctx)
+		if !ok {
 			return conn.Retriable(kerr.ThrottlingQuotaExceeded)
 		}
+		defer endTurn()
+		deadline = deadline.Add(time.Since(queued))
 
 		err := send(context.WithoutCancel(ctx))
 		var response *Error

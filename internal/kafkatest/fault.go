@@ -5,6 +5,7 @@ package kafkatest
 
 import (
 	"testing"
+	"time"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kfake"
@@ -133,4 +134,20 @@ func (f *Fake) addMessage(response kmsg.Response) (changed bool) {
 		}
 	}
 	return changed
+}
+
+// Throttle rejects the next CreateTopics request as a controller mutation quota does, and asks the client to pause.
+func (f *Fake) Throttle(pause time.Duration) {
+	f.Cluster.ControlKey(int16(kmsg.CreateTopics), func(request kmsg.Request) (kmsg.Response, error, bool) {
+		f.note(request)
+		creation, _ := request.(*kmsg.CreateTopicsRequest)
+		response, _ := request.ResponseKind().(*kmsg.CreateTopicsResponse)
+
+		response.ThrottleMillis = int32(pause.Milliseconds())
+		for _, topic := range creation.Topics {
+			response.Topics = append(response.Topics,
+				kmsg.CreateTopicsResponseTopic{Topic: topic.Topic, ErrorCode: kerr.ThrottlingQuotaExceeded.Code})
+		}
+		return response, nil, true
+	})
 }

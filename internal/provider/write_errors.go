@@ -53,9 +53,9 @@ func rejection(
 			"the largest message."
 	case errors.Is(err, kafka.ErrCreatorUnknown):
 		found = problem.Warnf("name", fmt.Sprintf("Creation of topic %q was not confirmed", topic),
-			"The response was lost or the controller changed. The topic now exists exactly as requested, so it is in "+
-				"the state.\nKafka does not record who created a topic. If another configuration also manages it, "+
-				"run terraform state rm ADDRESS in one of them.")
+			"The response was lost, a client quota delayed it, or the controller changed. The topic now exists "+
+				"exactly as requested, so it is in the state.\nKafka does not record who created a topic. If another "+
+				"configuration also manages it, run terraform state rm ADDRESS in one of them.")
 	case errors.Is(err, kafka.ErrDeletionPending):
 		found = problem.Errorf("name", "Topic is still being deleted",
 			"Topic %q cannot be created until Kafka has deleted the previous topic of that name. With ZooKeeper, a "+

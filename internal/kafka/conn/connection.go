@@ -51,6 +51,7 @@ func New(config Config) (*Connection, error) {
 		dialer:    dialer,
 		log:       &eventLog{config.Logger, config.secrets()},
 		bootstrap: bootstrap{done: make(chan struct{})},
+		throttles: throttles{turn: make(chan struct{}, 1)},
 	}
 
 	c.silent = silentBrokers{

@@ -14,7 +14,8 @@ import (
 // throttles tracks when broker throttling ends. Until then, the client library delays all requests on the connection,
 // including reads (KIP-219), so an unadjusted deadline could expire before a request is sent.
 type throttles struct {
-	until atomic.Int64 // Unix milliseconds
+	until atomic.Int64  // Unix milliseconds, or 0 if no broker has throttled yet
+	turn  chan struct{} // holds an element while a write has its turn
 }
 
 // OnBrokerThrottle is called by the client library after a throttled response.
@@ -24,14 +25,32 @@ func (t *throttles) OnBrokerThrottle(_ kgo.BrokerMetadata, interval time.Duratio
 	}
 }
 
-// AwaitThrottling blocks until throttling ends. It returns false if ctx ends first.
-func (c *Connection) AwaitThrottling(ctx context.Context) bool {
+// AwaitTurn blocks until a write may be sent, and returns the function that ends its turn. It returns false if ctx ends
+// first.
+//
+// Once a broker has throttled, only one write is in flight at a time. The broker pauses the connection again after each
+// throttled request, so the requests behind it would outlast their deadlines, and still be executed.
+func (c *Connection) AwaitTurn(ctx context.Context) (endTurn func(), ok bool) {
+	if c.throttles.until.Load() == 0 {
+		return func() {}, true
+	}
+
+	select {
+	case c.throttles.turn <- struct{}{}:
+		endTurn = func() { <-c.throttles.turn }
+	case <-ctx.Done():
+		return nil, false
+	}
+
 	select {
 	case <-time.After(time.Until(time.UnixMilli(c.throttles.until.Load()))):
-		return true
 	case <-ctx.Done():
-		return false
 	}
+	if ctx.Err() != nil {
+		endTurn()
+		return nil, false
+	}
+	return endTurn, true
 }
 
 // withTimeout returns a context with the timeout, extended by the remaining throttle time.

@@ -1,0 +1,99 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package kafka_test
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+)
+
+// throttled returns a client that a broker has throttled. From then on, the broker pauses the connection for six
+// seconds at each creation, so ten of them take twice the request timeout.
+func throttled(t *testing.T, fake *kafkatest.Fake) *kafka.Client {
+	t.Helper()
+	client := opened(t, fake, conn.DefaultRequestTimeout)
+	fake.Throttle(time.Second)
+	if _, err := client.Topics.Create(deadline(t, time.Minute), asked("first")); err != nil {
+		t.Fatal(err)
+	}
+
+	fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", How: kafkatest.Delay, By: 6 * time.Second})
+	fake.ForgetRequests()
+	return client
+}
+
+func TestCreate_TakesTurnsOnceThrottled(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		client := throttled(t, fake)
+
+		// The last creation meets a restarting broker. The wait for its turn has not used up the time for a retry.
+		fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "INVALID_REPLICATION_FACTOR", Skip: 9, Times: 1})
+		together(10, func(name string) {
+			topic, err := client.Topics.Create(deadline(t, 5*time.Minute), asked(name))
+			if err != nil || topic.ID == "" {
+				t.Errorf("%s has the ID %q: %v", name, topic.ID, err)
+			}
+		})
+
+		if sent := fake.Requests()["CreateTopics"]; sent != 11 {
+			t.Errorf("%d requests for ten topics and one retry", sent)
+		}
+	})
+}
+
+func TestCreate_IsCanceledWhileItWaitsForItsTurn(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		client := throttled(t, fake)
+		ctx, cancel := context.WithCancel(t.Context())
+
+		var calls sync.WaitGroup
+		results := make(chan error, 10)
+		calls.Go(func() {
+			together(10, func(name string) {
+				_, err := client.Topics.Create(ctx, asked(name))
+				results <- err
+			})
+		})
+		synctest.Wait()
+		cancel()
+		synctest.Wait() // no time has passed, so the creation in flight has no response yet
+
+		ended := len(results)
+		for range ended {
+			if err := <-results; !errors.Is(err, context.Canceled) {
+				t.Error(err)
+			}
+		}
+		calls.Wait()
+		if sent := fake.Requests()["CreateTopics"]; ended != 9 || sent != 1 {
+			t.Errorf("%d creations ended at once, and %d were sent", ended, sent)
+		}
+	})
+}
+
+// The cluster executes a request whose response is lost, throttles its repetition, and then says that the topic exists.
+func TestCreate_FindsItsTopicAfterAThrottledRetry(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		client := opened(t, fake, conn.DefaultRequestTimeout)
+		fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", How: kafkatest.CutAfter, Times: 1})
+		remove := fake.Fail(t,
+			kafkatest.Fault{Request: "CreateTopics", Code: "THROTTLING_QUOTA_EXCEEDED", Skip: 1, Times: 2})
+
+		topic, err := client.Topics.Create(deadline(t, time.Minute), asked("t"))
+		if rejected := remove(); !errors.Is(err, kafka.ErrCreatorUnknown) || topic.ID == "" || rejected != 2 {
+			t.Errorf("after %d throttled requests, the topic has the ID %q: %v", rejected, topic.ID, err)
+		}
+	})
+}
