@@ -64,6 +64,8 @@ func (n *nameUse) beginDelete(name string, diags *diag.Diagnostics) bool {
 	return false
 }
 
+func (n *nameUse) wasPlanned(name string) bool { return n.of(name).isUsed }
+
 func (n *nameUse) wasRead(name string) bool { return n.of(name).isRead }
 
 func (n *nameUse) wasCreated(name string) bool { return n.of(name).isCreated }

@@ -96,7 +96,7 @@ func sessionWith(client *kafka.Client, settings providerconfig.Settings, terrafo
 	s.guard = &topicGuard{settings: settings, client: client, phase: run.Phase, markers: run.Markers, topics: s.topics}
 	s.removals = &protectedRemovals{unknown: map[string]string{}}
 	s.limiter = &storageLimiter{
-		settings: settings, client: client, changes: run.Changes, repeats: &run.Reporter.Repeats,
+		settings: settings, client: client, changes: run.Changes, repeats: &run.Reporter.Repeats, topics: s.topics,
 	}
 	s.validator = &brokerValidator{settings: settings, client: client}
 	s.loss = &lossChecker{settings: settings, client: client}

@@ -26,6 +26,7 @@ type storageLimiter struct {
 	client   *kafka.Client
 	changes  *tfrun.ChangeLog
 	repeats  *problem.Repeats
+	topics   *nameUse
 	// activity is nil if each call has its own session, which has no others to wait for.
 	activity *server.Activity
 
@@ -189,6 +190,7 @@ func (l *storageLimiter) bookWaiting(ctx context.Context, c *clusterInfo) {
 		}
 		asking.Wait()
 
+		l.ledger.IsManaged = l.topics.wasPlanned
 		l.checks = &storageCheck{
 			limiter: l, cluster: c, ledger: l.ledger, enforcement: l.settings.Quota.Enforcement, repeats: l.repeats,
 		}

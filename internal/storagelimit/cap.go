@@ -6,6 +6,8 @@ package storagelimit
 import (
 	"cmp"
 	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
 // capAll finds one upper bound for the topics that grow. If two or three of them dwarf the rest, it first tries to
@@ -99,7 +101,7 @@ func (s search) capAt(bound upperBound, positions []position) *remedy {
 	}
 
 	r.topics, r.options = bookingsOf(capped), []option{{assignments: capped, edits: r.edits}}
-	r.sharing = s.ledger.sharingWith(capped, edits)
+	r.sharing = s.ledger.sharingWith(r.options[0])
 	return r
 }
 
@@ -136,21 +138,28 @@ func (s search) neededEdits(bound upperBound, above []position) map[*topic]*book
 	return needed
 }
 
-// sharingWith returns the largest existing topic that a cap does not edit, but that has a retention which the cap
-// lowers on other topics. They may all get it from one default, and lowering that would delete records.
-func (l *Ledger) sharingWith(capped []assignment, edits map[*topic]*booking) *position {
+// sharingWith returns an existing topic that an option does not edit, but that has a retention which the option lowers
+// on other topics. They may all get it from one default, and lowering that would delete records. The topic is the
+// largest of this configuration, or else of the cluster.
+func (l *Ledger) sharingWith(o option) *position {
 	var key string
 	lowered := map[string]bool{}
-	for _, a := range capped {
+	for _, a := range o.assignments {
 		if _, isRetention := localKeys[a.key]; isRetention {
 			key, lowered[a.booking.state.Settings[a.key]] = a.key, true
 		}
 	}
 
+	isEdited := map[*topic]bool{}
+	for _, edit := range o.edits {
+		isEdited[edit.topic] = true
+	}
+
 	sharing := l.ranked(func(b *booking) int64 {
 		t := b.topic
 		keepsRecords := t.exists && !b.change.Deletes && !t.Bounds.CompactsOnly && l.cluster.Counts(t.name)
-		if !keepsRecords || edits[t] != nil || !lowered[b.state.Settings[key]] {
+		mustChange := isEdited[t] || key == topicconfig.RetentionBytes && l.needsSizeLimit(b)
+		if !keepsRecords || mustChange || !lowered[b.state.Settings[key]] {
 			return 0
 		}
 		return max(t.Stored.Bytes, 1)
@@ -158,5 +167,9 @@ func (l *Ledger) sharingWith(capped []assignment, edits map[*topic]*booking) *po
 	if len(sharing) == 0 {
 		return nil
 	}
-	return &position{booking: sharing[0], dial: capped[0].dial, key: key}
+
+	managed := slices.IndexFunc(sharing, func(b *booking) bool {
+		return b.change.Topic != "" || l.IsManaged != nil && l.IsManaged(b.topic.name)
+	})
+	return &position{booking: sharing[max(managed, 0)], dial: o.assignments[0].dial, key: key}
 }

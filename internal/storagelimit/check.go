@@ -85,7 +85,7 @@ func exceededBy(b *booking, kinds ...kind) *constraint {
 // checkStorage rejects a plan that exceeds the budget or a disk.
 func (c Checker) checkStorage(b *booking) []problem.Problem {
 	l := c.Ledger
-	if b.unbounded && l.settings.HasCapacity() {
+	if l.needsSizeLimit(b) {
 		return []problem.Problem{c.rejectUnbounded(b)}
 	}
 	if _, status := mostCritical(l.storage); status != exceeded {

@@ -25,7 +25,7 @@ func (l *Ledger) describeRemedy(r *remedy, on *constraint) string {
 	case capTopics:
 		return "To fit, set " + describeCap(r) + "." + describeExceptions(r)
 	case limitSizes:
-		return l.describeSizeLimits(r)
+		return l.describeSizeLimits(r) + describeExceptions(r)
 	case undoChanges:
 		return fmt.Sprintf("%s Undo that, or %s.", describeGrowth(r.topics), l.howToMakeRoom(on))
 	default:
@@ -87,7 +87,7 @@ func describeCap(r *remedy) string {
 	return strings.Join(clauses, ", and ")
 }
 
-// describeExceptions names the topics that must not get the value of a cap.
+// describeExceptions names the topics that must not get the value of a cap or of a first size limit.
 func describeExceptions(r *remedy) (text string) {
 	for _, group := range groupBy(r.reverted, position.name) {
 		text += fmt.Sprintf(" Keep today's higher %s on %s.", group[0].name(), nameTopics(bookingsOf(group)))

@@ -19,6 +19,10 @@ import (
 // Ledger adds up the topics of a cluster and the changes of one plan. It is keyed by topic name, so a topic that is
 // replaced or has two resources counts once. It is not safe for concurrent use.
 type Ledger struct {
+	// IsManaged, unless it is nil, reports whether the configuration has a topic, even an unchanged one. It only
+	// chooses the example in a message.
+	IsManaged func(topic string) bool
+
 	cluster  *plan.Cluster
 	settings Settings
 	// measurements is nil if they were not read.
@@ -187,7 +191,7 @@ func (l *Ledger) GrowthOf(topic string) Growth {
 	isReserved := l.settings.HasCapacity() && b.reserved > 0
 	return Growth{
 		Bytes:      b.total.added,
-		Budget:     b.demand.drawsOn(budgetBytes) || l.settings.HasCapacity() && b.unbounded,
+		Budget:     b.demand.drawsOn(budgetBytes) || l.needsSizeLimit(b),
 		Disks:      b.demand.drawsOn(diskBytes),
 		Partitions: b.demand.drawsOn(partitionCount),
 		Replicas:   b.demand.drawsOn(replicaCount),

@@ -12,13 +12,13 @@ type remedy struct {
 	options []option
 	// edits are those of the first option, or of the undo. They have been booked, and have passed.
 	edits []*booking
+	// sharing is an existing topic that has a value which the remedy lowers elsewhere, or nil.
+	sharing *position
 
 	// The other fields describe a cap. reverted topics have more than its value today, and keep that.
 	reverted []position
 	// spared topics stay as planned, although they exceed the value.
 	spared []*booking
-	// sharing is an existing topic that has a value which the cap lowers elsewhere, or nil.
-	sharing *position
 	// areAll is set if the cap was searched for all topics that grow, and hasTiered if some of those are tiered.
 	areAll, hasTiered bool
 }

@@ -52,8 +52,8 @@ func (s search) passes(edits ...*booking) bool {
 	defer l.try(edits...)()
 
 	return l.settings.accepts(s.limits) && !slices.ContainsFunc(edits, func(edit *booking) bool {
-		isRejected := edit.unbounded && l.settings.HasCapacity()
-		return isRejected || slices.ContainsFunc(edit.demand, func(own load) bool { return s.isTooMuch(edit, own) })
+		return l.needsSizeLimit(edit) ||
+			slices.ContainsFunc(edit.demand, func(own load) bool { return s.isTooMuch(edit, own) })
 	})
 }
 

@@ -12,6 +12,9 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
+// needsSizeLimit reports whether a topic is rejected because the budget cannot count it.
+func (l *Ledger) needsSizeLimit(b *booking) bool { return b.unbounded && l.settings.HasCapacity() }
+
 // rejectUnbounded gives one full message to a plan with topics that reserved accounting cannot count.
 func (c Checker) rejectUnbounded(caller *booking) problem.Problem {
 	l := c.Ledger
@@ -88,6 +91,7 @@ func (l *Ledger) describeCommonLimit(topics []*booking, seen coverage) string {
 	if canLimit {
 		if found, fits := (search{ledger: l, acceptsWarning: true}).optionAt(positions...); fits {
 			fix := &remedy{action: limitSizes, topics: topics, options: []option{found}, edits: found.edits}
+			fix.sharing = l.sharingWith(found)
 			return l.describeRemedy(fix, l.budget)
 		}
 	}
