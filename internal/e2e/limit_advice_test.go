@@ -78,6 +78,23 @@ func TestAdvice_KeepsAFirstSizeLimitFromExistingTopics(t *testing.T) {
 		`Do not lower "retention.bytes" on existing topics such as "orders", or in a default that they use`))
 }
 
+func TestAdvice_DescribesTheTopicsThatNeedASizeLimit(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	w := limitedWorkspace(t, sandboxCluster(t), "kafka", terabytes3)
+	unbounded := equalTopics("unbounded", 12, 0, weekly())
+	limited := equalTopics("limited", 12, 0, weekly().with(topicValues{retentionBytes: 128 << 20}))
+	declared := equalTopics("declared", 12, 100, weekly())
+
+	for want, others := range map[string]bulkPlan{
+		`on the 12 new topics without a size limit: "unbounded0"`:                          limited,
+		"on the 12 new topics without a size limit, apart from those with a declared rate": declared,
+	} {
+		planned := slices.Concat(others, unbounded)
+		expectEditPasses(w, planned, expectRejection(w, planned.String(), 24, want))
+	}
+}
+
 func TestAdvice_CapsOnlyTheTopicsThatMatter(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()

@@ -23,7 +23,7 @@ func (l *Ledger) describeRemedy(r *remedy, on *constraint) string {
 	case editTopic:
 		return fmt.Sprintf("To fit, change only %s: set %s.", nameTopics(r.topics), l.describeOptions(r.options))
 	case capTopics:
-		return "To fit, set " + describeCap(r) + "." + describeExceptions(r)
+		return "To fit, set " + l.describeCap(r) + "." + describeExceptions(r)
 	case limitSizes:
 		return l.describeSizeLimits(r) + describeExceptions(r)
 	case undoChanges:
@@ -38,7 +38,7 @@ func (l *Ledger) describeRemedy(r *remedy, on *constraint) string {
 // describeSizeLimits names the largest value that fits. Only a topic's owner knows how much less is enough.
 func (l *Ledger) describeSizeLimits(r *remedy) string {
 	if len(r.topics) > 1 {
-		return "Set the size limit that each topic needs, at most " + describeCap(r) + "."
+		return "Set the size limit that each topic needs, at most " + l.describeCap(r) + "."
 	}
 
 	text := fmt.Sprintf("Set the size limit that %s needs, at most %s.",
@@ -79,10 +79,10 @@ func (l *Ledger) describeFillTime(a assignment) string {
 }
 
 // describeCap has one clause for each way to write the setting.
-func describeCap(r *remedy) string {
+func (l *Ledger) describeCap(r *remedy) string {
 	var clauses []string
 	for _, group := range groupBy(r.options[0].assignments, assignment.name) {
-		clauses = append(clauses, group[0].write("")+" on "+describeCapped(r, group))
+		clauses = append(clauses, group[0].write("")+" on "+l.describeCapped(r, group))
 	}
 	return strings.Join(clauses, ", and ")
 }
@@ -103,7 +103,7 @@ func describeExceptions(r *remedy) (text string) {
 }
 
 // describeCapped names the topics that take a cap, so that a reader can also find those that the list omits.
-func describeCapped(r *remedy, group []assignment) string {
+func (l *Ledger) describeCapped(r *remedy, group []assignment) string {
 	topics, which := bookingsOf(group), "new"
 	hasExisting := slices.ContainsFunc(topics, func(b *booking) bool { return b.topic.exists })
 	if hasExisting {
@@ -111,6 +111,8 @@ func describeCapped(r *remedy, group []assignment) string {
 	}
 
 	switch {
+	case r.action == limitSizes && len(topics) == len(r.topics):
+		return l.nameUnbounded(topics)
 	case len(topics) == 1 || !r.areAll:
 		return nameTopics(topics)
 	case isLocal(group[0].key):

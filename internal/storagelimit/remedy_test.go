@@ -83,10 +83,10 @@ func remedyScenarios() (all []scenario) {
 	unbounded := func(name string, f *fixture, want string, changes ...[]storagelimit.Proposal) {
 		all = append(all, scenario{name, f, capacity(30*gib, 85), slices.Concat(changes...), unbounded, want})
 	}
-	unbounded("one size limit fits several topics", disks(), `(1.6 GiB) on topics "t0", "t1", "t2" and "t3".`,
-		several("t", 4, forever, 0))
+	unbounded("one size limit fits several topics", disks(),
+		`(1.6 GiB) on the 4 new topics without a size limit: "t0", "t1", "t2" and "t3".`, several("t", 4, forever, 0))
 	unbounded("an existing topic shares no size limit", disks().idle("old", forever, gib),
-		`on topics "t0" and "t1".`+"\nGive existing topic \"old\" a size limit above",
+		`size limit: "t0" and "t1".`+"\nGive existing topic \"old\" a size limit above",
 		several("t", 2, forever, 0), one("old", topic(6, 1, unlimited, unlimited), 0))
 
 	// 90 partitions have 1 GiB of records in total, and each also fills a segment of 512 MiB.

@@ -95,7 +95,25 @@ func (l *Ledger) describeCommonLimit(topics []*booking, seen coverage) string {
 			return l.describeRemedy(fix, l.budget)
 		}
 	}
-	return cmp.Or(correctCapacityUnit(l), fmt.Sprintf("Free storage first, and set %q on %s.", key, nameTopics(topics)))
+	return cmp.Or(correctCapacityUnit(l),
+		fmt.Sprintf("Free storage first, and set %q on %s.", key, l.nameUnbounded(topics)))
+}
+
+// nameUnbounded names one topic, or all new ones that need a size limit, so that a reader can also find those that the
+// list omits.
+func (l *Ledger) nameUnbounded(topics []*booking) string {
+	if len(topics) == 1 {
+		return nameTopics(topics)
+	}
+
+	which := "without a size limit"
+	for _, b := range l.bookings {
+		isNew := !b.topic.exists && len(b.change.States) > 0
+		if isNew && b.known.certainty == Computed { // it passes without a size limit
+			which = "without a size limit, apart from those with a declared rate and a finite retention"
+		}
+	}
+	return fmt.Sprintf("the %d new topics %s: %s", len(topics), which, listTopics(topics))
 }
 
 // fitsIfMeasured reports whether the same changes would pass the storage limit under measured accounting.
