@@ -95,6 +95,23 @@ func TestAdvice_DescribesTheTopicsThatNeedASizeLimit(t *testing.T) {
 	}
 }
 
+// With 6 partitions of 20 GiB and 3 replicas, each of the three topics reserves more than a third of the budget.
+func TestAdvice_TwoErrorsDoNotContradictEachOther(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	w := limitedWorkspace(t, sandboxCluster(t), "kafka", "capacity_bytes = 1099511627776", `topic_prefix = "t"`)
+	large := sizeLimited(3, 6)
+
+	errors := rejections(w, slices.Concat(large, equalTopics("tu", 4, 0, weekly())).String(), 7)
+	if len(errors) != 2 {
+		t.Fatalf("errors: %+v", errors)
+	}
+
+	both := tftest.Result{Text: errors[0].Detail + "\n" + errors[1].Detail}
+	both.Contains(t, `on these 3 new topics: "t0", "t1" and "t2".`, "on the 4 new topics without a size limit")
+	both.Omits(t, "as planned", "Free storage")
+}
+
 func TestAdvice_CapsOnlyTheTopicsThatMatter(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()

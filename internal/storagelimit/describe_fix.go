@@ -133,7 +133,7 @@ func (e excess) describeFreeing() string {
 
 func describeChanges(b *booking) string { return strings.Join(changesOf(b), " and ") }
 
-// changesOf lists what both resources of an existing topic change about its size.
+// changesOf lists the changes with which both resources of an existing topic may make it grow.
 func changesOf(b *booking) (changes []string) {
 	if !b.topic.exists {
 		return nil
@@ -157,7 +157,7 @@ func changesOf(b *booking) (changes []string) {
 	for _, key := range sizeSettings {
 		for _, after := range b.change.States {
 			_, isOverride := after.Overrides[key]
-			if !topicconfig.Equal(key, before.Settings[key], after.Settings[key]) {
+			if !topicconfig.Equal(key, before.Settings[key], after.Settings[key]) && !b.topic.isCut(key, after) {
 				add(strings.Replace(after.Settings.Explain(key, isOverride), key, cmp.Or(b.argumentFor(key), key), 1))
 			}
 		}

@@ -23,9 +23,9 @@ func (l *Ledger) describeRemedy(r *remedy, on *constraint) string {
 	case editTopic:
 		return fmt.Sprintf("To fit, change only %s: set %s.", nameTopics(r.topics), l.describeOptions(r.options))
 	case capTopics:
-		return "To fit, set " + l.describeCap(r) + "." + describeExceptions(r)
+		return "To fit, set " + l.describeCap(r) + "." + l.describeExceptions(r)
 	case limitSizes:
-		return l.describeSizeLimits(r) + describeExceptions(r)
+		return l.describeSizeLimits(r) + l.describeExceptions(r)
 	case undoChanges:
 		return fmt.Sprintf("%s Undo that, or %s.", describeGrowth(r.topics), l.howToMakeRoom(on))
 	default:
@@ -88,12 +88,14 @@ func (l *Ledger) describeCap(r *remedy) string {
 }
 
 // describeExceptions names the topics that must not get the value of a cap or of a first size limit.
-func describeExceptions(r *remedy) (text string) {
+func (l *Ledger) describeExceptions(r *remedy) (text string) {
 	for _, group := range groupBy(r.reverted, position.name) {
 		text += fmt.Sprintf(" Keep today's higher %s on %s.", group[0].name(), nameTopics(bookingsOf(group)))
 	}
-	if len(r.spared) > 0 {
-		text += " Leave " + nameTopics(r.spared) + " as planned."
+
+	// Another error asks for a change of the topics that need a size limit.
+	if spared := slices.DeleteFunc(slices.Clone(r.spared), l.needsSizeLimit); len(spared) > 0 {
+		text += " Leave " + nameTopics(spared) + " as planned."
 	}
 	if p := r.sharing; p != nil {
 		text += fmt.Sprintf(" Do not lower %s on existing topics such as %q, or in a default that they use: that "+

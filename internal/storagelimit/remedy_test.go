@@ -59,6 +59,8 @@ func remedyScenarios() (all []scenario) {
 	wider := disks().with("t", timed(7), 8000*mib, 7*day)
 	add("one of two changes is taken back", wider, measured, `"t": set "retention.ms" = "604800000" (7 days).`,
 		one("t", topic(6, 1, 30*day, unlimited), 0))
+	add("the other change may be a cut", wider, measured, `"t": set "retention.ms" = "604800000" (7 days)`,
+		one("t", topic(3, 1, 30*day, 100*gib), 0))
 
 	tiered := topic(3, 1, 90*day, unlimited, "remote.storage.enable=true", fmt.Sprint("local.retention.ms=", 7*day))
 	add("a cap spares the remote tier", disks(), measured,
@@ -76,8 +78,15 @@ func remedyScenarios() (all []scenario) {
 	copied := func() *fixture { return disks().with("t", topic(3, 2, 7*day, unlimited), 3500*mib, 7*day) }
 	add("more replicas fit after a shorter retention", copied(), measured, `lower retention of topic "t" first`,
 		one("t", topic(3, 3, 5*day, unlimited), 0))
-	add("more replicas do not fit after it either", copied(), measured, "Undo that",
-		one("t", topic(3, 3, 6*day, unlimited), 0))
+	add("more replicas do not fit after it either", copied(), measured,
+		"grows because the plan sets replication_factor = 3. Undo that", one("t", topic(3, 3, 6*day, unlimited), 0))
+
+	keptLocally := func(replicas, days int64) plan.State {
+		return topic(3, replicas, 90*day, unlimited, "remote.storage.enable=true",
+			fmt.Sprint("local.retention.ms=", days*day))
+	}
+	add("a shorter local retention is no cause of growth", disks().with("t", keptLocally(2, 7), 3500*mib, 7*day),
+		measured, "grows because the plan sets replication_factor = 3. Undo that", one("t", keptLocally(3, 6), 0))
 
 	forever := topic(3, 1, unlimited, unlimited)
 	unbounded := func(name string, f *fixture, want string, changes ...[]storagelimit.Proposal) {
