@@ -113,7 +113,7 @@ func (s search) neededEdits(bound upperBound, above []position) map[*topic]*book
 		needed[edit.topic] = edit
 	}
 
-	s.hasNoMargin = !s.passes(bound.edits...)
+	s = s.withoutMargin() // the margin is not worth a cut
 	defer l.try(bound.edits...)()
 
 	type likeness struct {
