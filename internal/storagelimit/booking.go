@@ -271,7 +271,7 @@ func (l *Ledger) estimate(b plan.Bounds) size {
 	}
 
 	s := exactly(bytes)
-	s.worst = max(bytes, b.MaxBytes(), b.UndeletableBytes())
+	s.worst = max(bytes, b.MaxBytes(), b.UndeletableBytes(), 1) // the topic grows, even if the average is zero
 	return s
 }
 

@@ -109,6 +109,13 @@ func diskScenarios() []scenario {
 	add("a small plan on such a disk", shared, measured, aboveLimit, "capacity.\nOf the 176.0 MiB in use",
 		change("new", kept(1, 3, day, unlimited), 1))
 
+	// No topic stores anything, so the guess is zero.
+	unused := func(otherFiles int64) *fixture { return newFixture(1, 200*mib).resize(0, 200*mib, otherFiles) }
+	first := change("new", week(3, 1), 0)
+	add("a first topic on a disk at 80%", unused(160*mib), measured, passes, "", first)
+	add("a first topic on a disk at 90%", unused(180*mib), measured, aboveLimit, "are not topics", first)
+	add("a first topic on a disk at 98%", unused(196*mib), measured, rejected, "are not topics", first)
+
 	skewed := disks().with("a", kept(12, 3, 7*day, 15*mib), mib/2, 7*day).edit(func(f *fixture) {
 		f.Disks.Topics["a"].Partitions[0] = 16 * mib
 		f.Offsets["a"][0] = measurement.Offsets{
