@@ -174,3 +174,27 @@ func TestTieredStorage_RemovalCountsTheDeclaredRate(t *testing.T) {
 		})
 	}
 }
+
+// The budget has 1 GiB. Three replicas of 100 MiB fit in it, even with their index files, but not those of 5,000 MiB.
+func TestTieredStorage_RemovalWarningNamesAnExactCheck(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	limitedTo := func(mebibytes int64) string {
+		return configured(fmt.Sprintf(`"retention.bytes" = %d, "segment.bytes" = 52428800`, mebibytes<<20))
+	}
+	w := tftest.WithProvider(t, withQuota(emptyTieredCluster(t), "kafka", 1<<30, `topic_prefix = "t"`))
+	w.Env["KAFKASTORAGE_ADOPT_EXISTING"], w.Env["KAFKASTORAGE_ENFORCEMENT"] = "true", "off"
+	enabled := tiered(reference, "local_retention_bytes = 52428800"+allowRemoteDeletion)
+	w.ApplyConfig(limitedTo(5000) + enabled)
+	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
+
+	warned := w.ExpectPlan(limitedTo(100), "Warning: "+titleEndsTiering, "a lower retention", "enabled = false")
+	if warned.Count(titleEndsTiering) != 1 || warned.Count("add storage") > 0 {
+		t.Error(warned.Text)
+	}
+
+	disabled := tiered(reference, "enabled = false"+allowRemoteDeletion)
+	w.ExpectError(limitedTo(5000)+disabled, titleLimit)
+	w.ApplyConfig(limitedTo(100) + enabled)
+	w.ApplyConfig(limitedTo(100)+disabled).Omits(t, titleEndsTiering)
+}

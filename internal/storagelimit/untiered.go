@@ -80,8 +80,9 @@ func (c Checker) CheckUntiered() []problem.Problem {
 
 	found.Detail = fmt.Sprintf("Without tiered storage, the brokers keep all records of %s, which would fill %s to "+
 		"at least %s. The limit is %s.\n"+
-		"This does not apply if the run also deletes the topic itself. Otherwise, keep the "+
-		"kafkastorage_topic_tiered_storage resource, or add storage.",
+		"That figure may not count a lower retention in the same run, and does not apply if the run also deletes the "+
+		"topic itself. For an exact check, keep the kafkastorage_topic_tiered_storage resource, apply any "+
+		"lower retention first, and then set enabled = false.",
 		nameTopics(l.ranked(func(b *booking) int64 { return b.untieredOn(on) })), on.name(),
 		on.describeFill(&filled), on.describeLimit())
 	return []problem.Problem{found}
