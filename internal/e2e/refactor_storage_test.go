@@ -198,3 +198,21 @@ func TestTieredStorage_RemovalWarningNamesAnExactCheck(t *testing.T) {
 	w.ApplyConfig(limitedTo(100) + enabled)
 	w.ApplyConfig(limitedTo(100)+disabled).Omits(t, titleEndsTiering)
 }
+
+// A destroy does not show the declared rates. Guesses of 1% each would take the disks from 60% to 90%.
+func TestTieredStorage_RemovalIgnoresGuesses(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	for name, sizeLimit := range map[string]string{"no size limit": "null", "a size limit": "107374182400"} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := limitedWorkspace(t, sandboxCluster(t), "kafka")
+			w.ApplyConfig(topicAt("t", "t${count.index}", 3, `count = 30
+  throughput_bytes_per_second = 100
+  config = { "retention.bytes" = `+sizeLimit+" }") +
+				tiered(topicT+"[count.index].name", "count = 30\n"+oneDayLocally+allowRemoteDeletion))
+
+			w.Destroy(tftest.Success).Omits(t, titleEndsTiering)
+		})
+	}
+}

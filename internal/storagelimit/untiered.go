@@ -34,9 +34,13 @@ func (b *booking) finalState() plan.State {
 	return b.topic.state
 }
 
-// untieredOn is what the end of a topic's tiering adds to a constraint.
+// untieredOn is what the end of a topic's tiering adds to a constraint. A guess adds nothing, because a destroy does
+// not show the declared rates.
 func (b *booking) untieredOn(on *constraint) int64 {
 	if b.untiered == nil || !b.untiered.demand.on(on).grows() {
+		return 0
+	}
+	if b.untiered.isEstimate && b.untiered.known.certainty != ByReservation {
 		return 0
 	}
 	return max(0, b.untiered.demand.on(on).expected-b.demand.on(on).expected)
