@@ -59,6 +59,14 @@ func (r *protocolResource) plan(configuration string) *tfprotov6.PlanResourceCha
 	}))
 }
 
+func (r *protocolResource) planDestroy() *tfprotov6.PlanResourceChangeResponse {
+	none := r.encode(tftypes.NewValue(r.valueOf, nil))
+	return must(r.server.PlanResourceChange(r.t.Context(), &tfprotov6.PlanResourceChangeRequest{
+		TypeName: r.kind, Config: none, ProposedNewState: none, PriorState: r.state, PriorPrivate: r.private,
+		PriorIdentity: r.identity,
+	}))
+}
+
 func (r *protocolResource) create(configuration string) {
 	r.t.Helper()
 	planned := r.plan(configuration)

@@ -109,7 +109,9 @@ func (l *storageLimiter) checkRemoval(
 
 	l.waiting = append(l.waiting, storagelimit.Proposal{Topic: name, DeclaredRate: rate, EndsTiering: &tiers.Settings})
 	l.bookWaiting(ctx, c)
-	return append(l.checkDisks(ctx, storagelimit.Warn), l.checks.checker(name, nil).CheckRemoval(name)...)
+
+	checker := l.checks.checker("tiered storage of "+name, nil) // so that the topic's own call repeats no warning
+	return append(l.checkDisks(ctx, storagelimit.Warn), checker.CheckRemoval(name)...)
 }
 
 // lacksRate reports whether a topic was checked without a measured or declared rate.

@@ -56,10 +56,10 @@ func (s *storageCheck) judge(
 	return append(l.tighten(s.enforcement, problems, change.MayGrow(&s.cluster.Cluster)), advisories...)
 }
 
-func (s *storageCheck) checker(topic string, awaitPlan func() bool) storagelimit.Checker {
+func (s *storageCheck) checker(subject string, awaitPlan func() bool) storagelimit.Checker {
 	return storagelimit.Checker{
 		Ledger: s.ledger, Enforcement: s.enforcement, AfterFirstWrite: s.limiter.changes.HasWritten(),
-		Repeats: s.repeats, Subject: topic, AwaitPlan: awaitPlan,
+		Repeats: s.repeats, Subject: subject, AwaitPlan: awaitPlan,
 	}
 }
 

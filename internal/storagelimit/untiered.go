@@ -73,7 +73,7 @@ func (c Checker) CheckUntiered() []problem.Problem {
 		return on.isHidden || !on.untiered.exceeds(max(0, on.bytesUntil(on.limit)))
 	})
 	found := problem.Problem{Severity: problem.Warning, Title: "Topic may not fit without tiered storage"}
-	if len(over) == 0 || !c.Repeats.Claim("", found.Shared()) {
+	if len(over) == 0 || !c.Repeats.Claim(c.Subject, found.Shared()) {
 		return nil
 	}
 
