@@ -160,3 +160,19 @@ func TestTieringRemoval_NamesTheMissingDirectory(t *testing.T) {
 	w.Plan(tftest.Changes, "-out=saved").Contains(t, "Warning: "+titleDeletes)
 	w.ExpectSavedPlanToApply()
 }
+
+// The brokers stop answering ListOffsets after the plan, which the check of the storage in Delete waits for.
+func TestTieringRemoval_SpendsNoTimeOnAWarningBeforeItsWrite(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	fake := tieredCluster(t)
+	r := refactoring{before: tiered(`"t"`, tieringInResource+"\n  timeouts = { delete = \"5s\" }")}
+	w := r.start(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
+
+	w.Plan(tftest.Changes, "-destroy", "-out=saved")
+	remove := fake.Disturb(t, kafkatest.Disturbance{Request: "ListOffsets", How: kafkatest.Ignore})
+	w.Apply(tftest.Success, "saved")
+	if ignored, enabled := remove(), fake.Overrides("t")[enableKey]; ignored == 0 || enabled != "false" {
+		t.Errorf("after %d requests without a response, %s is %q", ignored, enableKey, enabled)
+	}
+}

@@ -183,12 +183,14 @@ func (r *tieredStorageResource) disable(
 		return problems
 	}
 
-	// The plan has not checked the storage if it had no cluster, or if the resource was tainted.
-	problems = append(problems, s.checkRemoval(ctx, c, name, tiers)...)
 	if err := s.client.Topics.Change(ctx, name, tiers.Settings); err != nil {
 		return []problem.Problem{rejection(s.settings, err, "change", name, tiers.Settings)}
 	}
 	s.changes.RecordTopic(ctx, "removed the tiered settings of", name)
+
+	// The plan has not checked the storage if it had no cluster, or if the resource was tainted. The check only warns,
+	// so it must not use up the time of the write.
+	problems = append(problems, s.checkRemoval(ctx, c, name, tiers)...)
 	s.unmarkRate(name)
 	return problems
 }
