@@ -172,3 +172,53 @@ func TestTieredStorage_ApplyCountsAFirstSizeLimitLikeItsPlan(t *testing.T) {
 	w.Plan(tftest.Changes, "-out=saved").Omits(t, "Warning")
 	w.ExpectSavedPlanToApply().Omits(t, "Warning")
 }
+
+// Two clusters have a topic of the same name. 3 MB/s are 1.4 TiB in six days, and fit in one day.
+func TestTieredStorage_LendsItsRateToNoOtherCluster(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	const unknown, sixDays = `client_id = "ci-${timestamp()}"`, "local_retention_ms = 518400000"
+
+	// The quiet topic is planned last, so that its marker would replace the other one.
+	resources := func(busyLocally, quietLocally string) string {
+		return fmt.Sprintf(`
+resource "kafkastorage_topic" "busy" {
+  provider                    = kafkastorage.busy
+  name                        = "t"
+  throughput_bytes_per_second = 3000000
+}
+resource "kafkastorage_topic_tiered_storage" "busy" {
+  provider = kafkastorage.busy
+  topic    = kafkastorage_topic.busy.name
+  %s
+}
+`, busyLocally) + topicWithRate("1000\ndepends_on = [kafkastorage_topic.busy]") + tiered(reference, quietLocally)
+	}
+
+	for name, test := range map[string]struct {
+		quietProvider, busyLocally string
+		wantBusy, wantQuiet        string
+	}{
+		"one alias is unknown": {"", "local_retention_ms = 129600000", "129600000", "518400000"},
+		"both are unknown":     {unknown, sixDays, "86400000", "518400000"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			busy, quiet := pairCluster(t, 100, false), pairCluster(t, 100, false)
+			providers := func(ofBusy, ofQuiet string) string {
+				return providerBlock(busy.Bootstrap(), "alias = \"busy\"\nstorage_quota {}\n"+ofBusy) +
+					providerBlock(quiet.Bootstrap(), "storage_quota {}\n"+ofQuiet)
+			}
+			w := refactoring{before: resources(oneDayLocally, oneDayLocally)}.start(t, providers("", ""))
+
+			w.Header = providers(unknown, test.quietProvider)
+			w.Write(resources(test.busyLocally, sixDays))
+			w.Plan(tftest.Changes, "-out=saved")
+
+			got := applySaved(w)
+			if busy.Overrides("t")[localKey] != test.wantBusy || quiet.Overrides("t")[localKey] != test.wantQuiet {
+				t.Errorf("busy has %v, and quiet %v:\n%s", busy.Overrides("t"), quiet.Overrides("t"), got.Text)
+			}
+		})
+	}
+}

@@ -169,7 +169,7 @@ func (r *tieredStorageResource) apply(ctx context.Context, config *tieredStorage
 		s.changes.RecordTopic(ctx, "changed the tiered settings of", name)
 	}
 	handover.isComplete = true
-	s.unmarkRate(name)
+	s.unmarkRate(c, name)
 
 	config.ID = config.Topic
 	if config.ReservedBytes.IsUnknown() || config.RemoteReservedBytes.IsUnknown() {

@@ -58,7 +58,7 @@ func (r *tieredStorageResource) ModifyPlan(
 	if p.givesUpTopic() {
 		p.planRemoval(ctx)
 		if !resp.Diagnostics.HasError() {
-			s.markRate(before)
+			s.markRate(p.cluster, before)
 		}
 		s.reportResult(ctx, p.cluster, p.result)
 		p.state, p.result = nil, topicResult{}
@@ -77,7 +77,7 @@ func (r *tieredStorageResource) ModifyPlan(
 	}
 
 	if !p.isRejected && !resp.Diagnostics.HasError() {
-		s.markRate(after)
+		s.markRate(p.cluster, after)
 	}
 	s.reportResult(ctx, p.cluster, p.result)
 }

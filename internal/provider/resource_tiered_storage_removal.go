@@ -129,7 +129,7 @@ func (p *tieredStoragePlanner) planRemoval(ctx context.Context) {
 func (s *session) checkRemoval(
 	ctx context.Context, c *clusterInfo, name string, tiers plan.TieredStorageChange,
 ) []problem.Problem {
-	return s.limiter.checkRemoval(ctx, c, name, tiers, s.declaredRate(name, s.planned.of(name)))
+	return s.limiter.checkRemoval(ctx, c, name, tiers, s.declaredRate(c, name, s.planned.of(name)))
 }
 
 // endedTiering is the key of the marker for a replacement whose plan has shown the loss of a topic's remote records.
@@ -191,7 +191,7 @@ func (r *tieredStorageResource) disable(
 	// The plan has not checked the storage if it had no cluster, or if the resource was tainted. The check only warns,
 	// so it must not use up the time of the write.
 	problems = append(problems, s.checkRemoval(ctx, c, name, tiers)...)
-	s.unmarkRate(name)
+	s.unmarkRate(c, name)
 	return problems
 }
 

@@ -234,10 +234,12 @@ func (p *topicPlanner) planWithoutCluster(ctx context.Context) {
 		both.declaredRate = new(p.config.Throughput.ValueInt64())
 		if p.state == nil {
 			both.topic = &plan.Change{After: p.config.topic()}
+		} else {
+			both.priorID = cmp.Or(p.state.TopicID.ValueString(), p.state.clusterID)
 		}
 	})
 	if both.hasTieredResource { // it was planned first, and has not seen the rate
-		p.session.markRate(p.config.name())
+		p.session.markRate(nil, p.config.name())
 	}
 
 	hasChanges := !p.resp.Plan.Raw.Equal(p.req.State.Raw)
