@@ -51,6 +51,30 @@ func TestCreate_TakesTurnsOnceThrottled(t *testing.T) {
 	})
 }
 
+// A quota admits every second request, so a creation that went to the end of the queue could be throttled each time.
+func TestCreate_KeepsItsTurnWhileItIsThrottled(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		client := throttled(t, fake)
+		fake.Throttle(time.Second)
+		together(3, func(name string) {
+			if _, err := client.Topics.Create(deadline(t, time.Minute), asked(name)); err != nil {
+				t.Errorf("%s: %v", name, err)
+			}
+		})
+
+		var sent []string
+		for _, request := range fake.Received() {
+			if request.Name == "CreateTopics" {
+				sent = append(sent, request.Topics...)
+			}
+		}
+		if len(sent) != 4 || sent[0] != sent[1] {
+			t.Errorf("the requests were for %v", sent)
+		}
+	})
+}
+
 func TestCreate_IsCanceledWhileItWaitsForItsTurn(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {

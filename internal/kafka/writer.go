@@ -35,21 +35,33 @@ func newWriter(c *connection, cluster *ClusterReader) *writer {
 // write calls send and retries retriable errors for up to the request timeout, not counting the wait for its turn.
 // Throttling (KIP-599) is a sign of a healthy cluster, so it is retried until ctx ends. A request in flight is never
 // canceled, because its result must not be lost. factor is the number of brokers that the write requires.
+//
+// Once a broker has throttled, writes take turns. The broker pauses the connection again after each throttled request,
+// so those behind it would outlast their deadlines, and still be executed. A write keeps its turn for its retries,
+// because the next one would otherwise use up the quota that it has waited for.
 func (w *writer) write(ctx context.Context, factor int64, send func(context.Context) error) error {
 	w.wrote.Store(true)
+
+	var hasTurn bool
+	defer func() {
+		if hasTurn {
+			w.conn.EndTurn()
+		}
+	}()
+
 	deadline := time.Now().Add(w.conn.RequestTimeout())
 	return w.conn.Retry(ctx, func() error {
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
 
-		queued := time.Now()
-		endTurn, ok := w.conn.AwaitTurn(ctx)
-		if !ok {
+		if !hasTurn && w.conn.HasThrottled() {
+			hasTurn = w.conn.TakeTurn(ctx)
+			deadline = time.Now().Add(w.conn.RequestTimeout())
+		}
+		if !w.conn.AwaitThrottling(ctx) { // also if ctx has ended the wait for the turn
 			return conn.Retriable(kerr.ThrottlingQuotaExceeded)
 		}
-		defer endTurn()
-		deadline = deadline.Add(time.Since(queued))
 
 		err := send(context.WithoutCancel(ctx))
 		var response *Error

@@ -25,32 +25,30 @@ func (t *throttles) OnBrokerThrottle(_ kgo.BrokerMetadata, interval time.Duratio
 	}
 }
 
-// AwaitTurn blocks until a write may be sent, and returns the function that ends its turn. It returns false if ctx ends
-// first.
-//
-// Once a broker has throttled, only one write is in flight at a time. The broker pauses the connection again after each
-// throttled request, so the requests behind it would outlast their deadlines, and still be executed.
-func (c *Connection) AwaitTurn(ctx context.Context) (endTurn func(), ok bool) {
-	if c.throttles.until.Load() == 0 {
-		return func() {}, true
-	}
+// HasThrottled reports whether a broker has ever throttled this client.
+func (c *Connection) HasThrottled() bool { return c.throttles.until.Load() != 0 }
 
+// TakeTurn blocks until no other write has its turn. It returns false if ctx ends first. Otherwise, the caller must
+// call [Connection.EndTurn].
+func (c *Connection) TakeTurn(ctx context.Context) bool {
 	select {
 	case c.throttles.turn <- struct{}{}:
-		endTurn = func() { <-c.throttles.turn }
+		return true
 	case <-ctx.Done():
-		return nil, false
+		return false
 	}
+}
 
+// EndTurn lets the next write take its turn.
+func (c *Connection) EndTurn() { <-c.throttles.turn }
+
+// AwaitThrottling blocks until throttling ends. It returns false if ctx has ended by then.
+func (c *Connection) AwaitThrottling(ctx context.Context) bool {
 	select {
 	case <-time.After(time.Until(time.UnixMilli(c.throttles.until.Load()))):
 	case <-ctx.Done():
 	}
-	if ctx.Err() != nil {
-		endTurn()
-		return nil, false
-	}
-	return endTurn, true
+	return ctx.Err() == nil
 }
 
 // withTimeout returns a context with the timeout, extended by the remaining throttle time.
