@@ -22,6 +22,7 @@ const (
 	titleNotCovered        = "Topic is not covered by the storage limit"
 	titleDeletesData       = "Topic with data will be deleted"
 	titleMayRunOut         = "Storage may run out"
+	titleFullDisk          = "New replica may go to a disk above the limit"
 	titleNoDisks           = "Disk usage cannot be read"
 	titleUnresponsive      = "Some brokers do not respond"
 	titleRecreationMayFail = "Replaced topic may not be created again"

@@ -41,7 +41,7 @@ func (s *storageCheck) judge(
 		return problems
 	}
 
-	advisories := checker.CheckUntiered()
+	advisories := append(checker.CheckUntiered(), checker.CheckFullDisk(change.Topic)...)
 	for _, gap := range s.ledger.Gaps() {
 		switch {
 		case !gap.Concerns(growth):

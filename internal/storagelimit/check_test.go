@@ -326,6 +326,7 @@ func TestMessages_StorageLimit(t *testing.T) {
 	all = slices.Concat(
 		all,
 		storagelimit.Checker{Ledger: untiered, Repeats: &problem.Repeats{}}.CheckRemoval("orders"),
+		oneFullDisk(880).warnFullDisk(change("new", timed(1), 10)),
 		storagelimit.CheckVisibility(&f.Cluster, "", false, nil, storagelimit.Error),
 		storagelimit.CheckVisibility(&f.Cluster, "", true, map[string]error{"orders": errors.New("denied")},
 			storagelimit.Warn),
