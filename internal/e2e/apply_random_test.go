@@ -6,7 +6,7 @@ package e2e_test
 import (
 	"fmt"
 	"math/rand/v2"
-	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -133,9 +133,14 @@ func pairCluster(t *testing.T, otherGiB int64, hasRecords bool) *kafkatest.Fake 
 // the guard is right takes an oracle of sizes and losses, which the tests of the limit and of the consent have.
 func expectRejectedByAGuard(t *testing.T, planned tftest.Result) {
 	t.Helper()
-	guard := regexp.MustCompile(`(?i)storage|size limit|growth|data loss`)
+	guards := []string{
+		titleLimit, titleUnbounded, titleUndeclared, titleMayRunOut, titleAboveLimit, titleUnknownGrowth,
+		titleLargeFirstLimit, titleNotAllowed, titleConsent,
+	}
 	for line := range strings.Lines(planned.Text) {
-		if strings.HasPrefix(line, "Error: ") && !guard.MatchString(line) {
+		title, isError := strings.CutPrefix(strings.TrimSpace(line), "Error: ")
+		title, _, _ = strings.Cut(title, ` for topic "`)
+		if isError && !slices.Contains(guards, title) {
 			t.Errorf("the plan fails for another reason: %s", line)
 		}
 	}

@@ -156,8 +156,11 @@ func TestAdvice_ShrinksSegmentsBeforeAnythingElse(t *testing.T) {
 
 	for _, planned := range []bulkPlan{newTopic("t", 1<<20, 480, 2), newTopic("t", 768<<10, 200, 2)} {
 		got := expectRejection(w, planned.String(), 1, `To fit, change only topic "t": set "segment.bytes" = `)
-		if edits := planned.follow(t, got.Detail); len(edits) > 0 {
-			w.ExpectPlan(edits[0].String())
+
+		edits := planned.follow(t, got.Detail)
+		if len(edits) == 0 {
+			t.Fatalf("no edit: %s", got.Detail)
 		}
+		w.ExpectPlan(edits[0].String())
 	}
 }

@@ -190,16 +190,34 @@ func TestOneError_ApplyStopsAndNamesEveryTopic(t *testing.T) {
 func TestOneError_ApplyStopsTieredStorageToo(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
-	fake := monthlyCluster(t, 10)
 	blocks := func(local string) string { return tiered("each.key", `for_each = toset(["t", "u"])`+"\n"+local) }
-	w := refactoring{before: blocks(weekLocally)}.start(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
 
-	w.Write(blocks(monthLocally))
-	w.Plan(tftest.Changes, "-out=saved")
-	w.Env["KAFKASTORAGE_DISK_LIMIT_PERCENT"] = "20"
+	for write, before := range map[string]string{"create": "", "update": blocks(weekLocally)} {
+		t.Run(write, func(t *testing.T) {
+			t.Parallel()
+			fake := monthlyCluster(t, 10)
+			w := refactoring{before: before}.start(t, providerBlock(fake.Bootstrap(), "storage_quota {}"))
 
-	got := w.Apply(tftest.Failure, "saved")
-	if got.Count("Error: "+titleLimit) != 2 || fake.Overrides("t")[localKey] != fake.Overrides("u")[localKey] {
-		t.Errorf("t has %v, and u has %v:\n%s", fake.Overrides("t"), fake.Overrides("u"), got.Text)
+			w.Write(blocks(monthLocally))
+			w.Plan(tftest.Changes, "-out=saved")
+			w.Env["KAFKASTORAGE_DISK_LIMIT_PERCENT"] = "20"
+
+			got := w.Apply(tftest.Failure, "saved")
+			ofT, ofU := fake.Overrides("t")[localKey], fake.Overrides("u")[localKey]
+			if got.Count("Error: "+titleLimit) != 2 || ofT != "604800000" || ofU != "604800000" {
+				t.Errorf("t keeps %s ms locally, and u %s:\n%s", ofT, ofU, got.Text)
+			}
+		})
 	}
+}
+
+// The data source has a ledger of its own, so neither error can refer to the other.
+func TestOneError_ADataSourceHasItsOwn(t *testing.T) {
+	t.Parallel()
+	w := limitedWorkspace(t, sandboxCluster(t), "kafka")
+	const tooMuch = "throughput_bytes_per_second = 1000000"
+
+	w.Write(topic("resource", 3, tooMuch) +
+		dataBlock("enforce = true\nplanned_topics = { listed = { partitions = 3, "+tooMuch+" } }"))
+	w.Plan(tftest.Failure).Contains(t, `To fit, change only topic "resource"`, `To fit, change only topic "listed"`)
 }

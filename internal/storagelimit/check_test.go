@@ -396,3 +396,21 @@ func TestCheck_StrictEnforcementLeavesNoWarningOnGrowth(t *testing.T) {
 		t.Errorf("only %d warnings became errors", tightened)
 	}
 }
+
+// Broker 0 has nine of ten replicas. Of four new partitions, it gets one or two.
+func TestCheck_StrictPlacementErrorHasAFixOrRefersToOne(t *testing.T) {
+	t.Parallel()
+	strict := storagelimit.Settings{MaxReplicasPerBroker: 10, Enforcement: storagelimit.Strict}
+	f, uneven := small().with("a", sized(25, 1, 1), 0, 0), change("b", sized(4, 1, 1), 0)
+
+	for want, changes := range map[string][]storagelimit.Proposal{
+		`To fit, change only topic "b": set partitions = 3.`:             {uneven},
+		`The error "Partition limit exceeded" describes the whole plan.`: {uneven, change("c", sized(9, 1, 1), 0)},
+	} {
+		_, problems := f.plan(strict, changes...)
+		got, detail := verdict(problems)
+		if got != "error: Broker may exceed the partition limit" || !strings.Contains(detail, want) {
+			t.Errorf("%s, want %q:\n%s", got, want, detail)
+		}
+	}
+}
