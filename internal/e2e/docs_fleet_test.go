@@ -56,6 +56,11 @@ func (f fleet) edit(team string, change func(string) string) {
 	}
 }
 
+// readmeCommands returns the shell blocks of the README, which are indented in a list.
+func (f fleet) readmeCommands() []string {
+	return blocksOf(strings.ReplaceAll(readText(filepath.Join(f.Dir, "README.md")), "\n   ", "\n"), "shell")
+}
+
 func (f fleet) report() tftest.Result {
 	return readReport(readText(filepath.Join(f.Dir, "report.md")))
 }
@@ -70,7 +75,7 @@ func TestDocs_Fleet(t *testing.T) {
 	f := newFleet(t, fake)
 
 	payments := readText(filepath.Join(f.Dir, "teams/payments.yaml"))
-	commands := blocksOf(strings.ReplaceAll(readText(filepath.Join(f.Dir, "README.md")), "\n   ", "\n"), "shell")
+	commands := f.readmeCommands()
 	f.shell(tftest.Success, strings.ReplaceAll(commands[0], "team=payments", "team=new")).
 		Contains(t, "The team has no topics, or the principal lacks")
 	f.shell(tftest.Success, commands[0]).Omits(t, "Warning")
@@ -115,6 +120,12 @@ func TestDocs_FleetErrors(t *testing.T) {
 		{"keep:", "kept:", "orders.created: unknown key kept. Use partitions, "},
 		{"orders.created:", "created: {size: 1GiB}\norders.created:", "created: the name must begin with orders."},
 		{"orders.created:", "orders.created: {}\norders.created:", "orders.created: the file has this topic twice."},
+		{"[payments]", "[payments]\n  consumers: [ledger]", "orders.created: the entry has consumers twice."},
+		{"keep: 7d", "keep: 7d\r\n  'keep' : 8d", "orders.created: the entry has keep twice."},
+		{"keep: 7d", `config: {segment.ms: 1, "segment.ms":2}`, "the entry has segment.ms in config twice."},
+		{"orders.created:", "orders.a: {size: 1GiB, size: 2GiB}\norders.created:", "orders.a: the entry has size twice"},
+		{"7d", "7d\n  config: {retention.ms: 1}", "orders.created: keep differs from retention.ms in config."},
+		{"7d", "7d\n  config: {retention.bytes: -1}", "orders.created: size differs from retention.bytes in config."},
 		{"orders.created:", "orders.a: 5GiB\norders.created:", "orders.a: write each setting on a line of its own"},
 		{"keep: 7d", "config: {cleanup.policy: }", "orders.created: write each setting on a line of its own"},
 		{"  keep:", "\tkeep:", "Indent the lines with spaces, not with tabs."},
@@ -150,6 +161,74 @@ func TestDocs_FleetErrors(t *testing.T) {
 	f.shell(tftest.Success, "mv teams/orders.yaml teams/shipping.yaml")
 	f.step(tftest.Failure, "Find drift").Contains(t, "shipping is not in budgets.yaml.",
 		"Error: teams/orders.yaml is missing, but the workspace orders has topics.")
+}
+
+// Each spelling says the same as the file that was applied.
+func TestDocs_FleetAcceptsOtherSpellings(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	const plain = `orders.a:
+  size: 1GiB
+  keep: 7d
+  consumers: [ledger]
+  config:
+    segment.ms: 86400000
+orders.b:
+  size: 1GiB
+  keep: 7d
+`
+	f := newFleet(t, kafkatest.StartFake(t, tieredFake()))
+	f.edit("orders", func(string) string { return plain })
+	f.shell(tftest.Success, "rm teams/payments.yaml; terraform init; ./each-team.sh terraform apply")
+
+	replace := func(pairs ...string) string { return strings.NewReplacer(pairs...).Replace(plain) }
+	for name, spelled := range map[string]string{
+		"CRLF and a byte order mark": "\ufeff" + replace("\n", "\r\n"),
+		"CR":                         replace("\n", "\r"),
+		"quotes":                     replace("orders.a", `"orders.a"`, "size", "'size'", "keep:", `"keep" :`),
+		"comments":                   replace("  keep: 7d", "  # keep: 3d\n#  keep: 5d\n  keep: 7d # keep: 'a': week:"),
+		"empty lines":                "---\n\n" + replace("\n", "\n  \n\n"),
+		"a block list":               replace(" [ledger]", "\n  - User:ledger\n  - 'ledger'"),
+		"a value on its own line":    replace("size: ", "size:\n    "),
+		"an anchor": "orders.b: &b {size: 1GiB, keep: 7d}\n" +
+			"orders.a:\n  <<: *b\n  keep: 1w\n  consumers: [ledger]\n  config: {segment.ms: 86400000}",
+		"flow style": "orders.a: {size: 1GiB, keep: 7d,\n  consumers: [ledger], config: {segment.ms: 86400000}}\n" +
+			"orders.b: {size: 1GiB, keep: 7d}",
+		"JSON": `{"orders.a":{"size":"1GiB","keep":"7d","consumers":["ledger"],"config":{"segment.ms":86400000}},` +
+			`"orders.b":{"size":"1GiB","keep":"7d"}}`,
+		"the same value in config": plain + "  config: {retention.ms: '604800000', retention.bytes: 1073741824}",
+	} {
+		f.edit("orders", func(string) string { return spelled })
+		got := f.StartProgram("bash", "-c", "TF_WORKSPACE=orders terraform plan -detailed-exitcode").Wait()
+		if got.Code != tftest.NoChanges {
+			t.Errorf("%s:\n%s", name, got.Text)
+		}
+	}
+}
+
+// The export writes an infinite retention into config, because keep cannot express it.
+func TestDocs_FleetShortensAnExportedRetention(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.CreateTopic(t, "payments.refunds", 3, map[string]string{retentionMs: "-1"})
+	f := newFleet(t, fake)
+	f.shell(tftest.Success, f.readmeCommands()[0]+"rm teams/orders.yaml; terraform init")
+	f.step(tftest.Success, "Apply")
+
+	f.edit("payments", func(exported string) string { return exported + "  keep: 7d\n" })
+	f.step(tftest.Failure, "Plan")
+	f.report().Contains(t, "To use keep, remove retention.ms, and also config if it is then empty.")
+
+	f.edit("payments", func(text string) string {
+		return regexp.MustCompile(`(?m)^ +"(config|retention\.ms)":.*\n`).ReplaceAllString(text, "")
+	})
+	f.step(tftest.Failure, "Plan")
+	consent := regexp.MustCompile(`allow_data_loss: .*`).FindString(f.report().Text)
+
+	f.edit("payments", func(text string) string { return text + "  " + consent + "\n" })
+	f.step(tftest.Success, "Apply")
+	expectOverrides(t, fake, "payments.refunds", map[string]string{retentionMs: "604800000"})
 }
 
 // The export of the recipe writes sizes with a space, so budgets.yaml takes both spellings.

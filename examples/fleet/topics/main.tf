@@ -25,7 +25,6 @@ variable "file" {
 
 locals {
   lines = split("\n", replace(file(var.file), "\r", "\n"))
-  names = [for line in local.lines : trim(trimspace(split(":", line)[0]), "\"'") if can(regex("^[^\\s#].*:", line))]
 
   # A team without topics may have a file that is empty or only has comments, which yamldecode rejects.
   empty   = alltrue([for line in local.lines : can(regex("^\\s*(#|$)", line))])
@@ -79,13 +78,31 @@ locals {
     "partitions", "replication_factor", "size", "keep", "rate", "config", "producers", "consumers",
     "deletion_protection", "allow_data_loss",
   ]
-  unknown     = { for name, entry in local.entries : name => setsubtract(keys(entry), local.keys) }
-  occurrences = { for name in local.names : name => name... }
+  unknown = { for name, entry in local.entries : name => setsubtract(keys(entry), local.keys) }
+
+  # yamldecode silently keeps the last of two equal keys. To see both, the file is decoded again with a number at the end
+  # of each key, as in keep~12. A number that lands in a comment or a value does no harm.
+  pieces   = split("\u0001", replace(file(var.file), "/[\"'] *:| *:(\\s|$)/", "\u0001$0"))
+  numbered = try(merge(yamldecode(join("", [for i, piece in local.pieces : i == 0 ? piece : "~${i}${piece}"])), {}), {})
+
+  # For each topic, a list of keys for each time that the file has the topic.
+  occurrences = {
+    for name, entry in local.numbered : replace(name, "/~\\d+$/", "") => [
+      for key in flatten([
+        for key, value in try(merge(entry, {}), {}) : [key, [for inner in try(keys(value), []) : "${inner} in ${key}"]]
+      ]) : replace(key, "/~\\d+/", "")
+    ]...
+  }
+  repeated = {
+    for name, lists in local.occurrences :
+    name => distinct([for i, key in lists[0] : key if index(lists[0], key) < i && !startswith(key, "<<")])
+  }
 
   errors = {
     for name, entry in local.entries : name => compact([
       startswith(name, var.prefix) ? "" : "the name must begin with ${var.prefix}",
       try(length(local.occurrences[name]), 1) == 1 ? "" : "the file has this topic twice.",
+      join(" ", [for key in try(local.repeated[name], []) : "the entry has ${key} twice. Merge the two."]),
       length(local.unknown[name]) == 0 ? "" :
       "unknown key ${join(", ", local.unknown[name])}. Use ${join(", ", local.keys)}.",
 
@@ -99,6 +116,12 @@ locals {
       local.keep[name] != null || try(entry.keep, null) == null ? "" : "keep must be a duration such as 12h or 3d.",
       can(regex("^\\s*\\d+\\s*m([^a-z]|$)", entry.keep)) ?
       "in keep, m could mean minutes or months. Write minutes as in 6min, and months as in 180d." : "",
+
+      # config would silently win. The export writes values there that size and keep cannot express.
+      try(local.size[name] - trimspace(entry.config["retention.bytes"]), 0) == 0 ? "" :
+      "size differs from retention.bytes in config. To use size, remove retention.bytes, and also config if it is then empty.",
+      try(local.keep[name] - trimspace(entry.config["retention.ms"]), 0) == 0 ? "" :
+      "keep differs from retention.ms in config. To use keep, remove retention.ms, and also config if it is then empty.",
 
       # YAML reads "a, b" as one name. Only a distinguished name, such as CN=a,O=b, may have separators.
       anytrue([
