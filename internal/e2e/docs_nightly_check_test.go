@@ -4,11 +4,13 @@
 package e2e_test
 
 import (
+	"fmt"
 	"regexp"
 	"testing"
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -54,5 +56,32 @@ func TestDocs_TimeLeftOpensATicketOrPages(t *testing.T) {
 			writeExample(w, fake, test.configuration)
 			w.Plan(tftest.Changes).Contains(t, `action = "`+test.want+`"`)
 		})
+	}
+}
+
+// A stand-in for terraform fails one command, after it has printed everything or nothing. jq 1.6 accepts empty input.
+func TestDocs_PagingJobFailsWithAnyOfItsCommands(t *testing.T) {
+	t.Parallel()
+	testenv.RequireTools(t, "jq")
+	page := docs("guides/nightly-check.md")
+	commands := commandsAfter(t, page, blockWith(page, `output "action"`))
+	const shown = `{"planned_values": {"outputs": {"action": {"value": "none"}}}}`
+
+	for _, test := range []struct {
+		failing, printed string
+		succeeds         bool
+	}{
+		{"nothing", shown, true},
+		{"init", shown, false},
+		{"plan", shown, false},
+		{"show", shown, false},
+		{"show", "", false},
+		{"nothing", "{}", false},
+	} {
+		standIn := fmt.Sprintf("terraform() { printf '%s'; [ $1 != %s ]; }\n", test.printed, test.failing)
+		got := tftest.NewWorkspace(t, "").StartProgram("sh", "-c", standIn+commands).Wait()
+		if (got.Code == tftest.Success) != test.succeeds {
+			t.Errorf("%+v: exit %d\n%s", test, got.Code, got.Text)
+		}
 	}
 }
