@@ -7,7 +7,6 @@ package e2e_test
 
 import (
 	"regexp"
-	"strings"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
@@ -27,17 +26,6 @@ func writerTerminal(c secureCluster, configuration string) terminal {
 // onAllTopics allows operations on every topic.
 func onAllTopics(operations ...string) kafkatest.Grant {
 	return kafkatest.Grant{Operations: operations, TopicPrefix: "*"}
-}
-
-// commandInProseAfter returns the first Terraform command in backticks that follows a text on a page.
-func commandInProseAfter(t *testing.T, page, text string) string {
-	t.Helper()
-	_, rest, _ := strings.Cut(page, text)
-	command := regexp.MustCompile(" `(terraform [^`]+)`").FindStringSubmatch(rest)
-	if command == nil {
-		t.Fatalf("the page names no command after:\n%s", text)
-	}
-	return command[1]
 }
 
 func TestRealDocs_BulkImportGeneratesTheConfiguration(t *testing.T) {
@@ -63,27 +51,52 @@ func TestRealDocs_BulkImportGeneratesTheConfiguration(t *testing.T) {
 	term.shell(tftest.Success, commands).Contains(t, "Resources: 2 imported, 0 added, 0 changed, 0 destroyed.")
 	term.Plan(tftest.NoChanges)
 	c.expectOverrides("orders.created", settings)
+
+	c.SetGrants(t, kafkatest.UserWriter, onAllTopics("Describe", "DescribeConfigs", "Create"))
+	term.WriteFiles(map[string]string{"new.tf": topicAt("new", "orders.new", 1, "")})
+	term.Apply(tftest.Success).Contains(t, "Resources: 1 added, 0 changed, 0 destroyed.")
+	term.expectUnmanaged("payments.booked")
 }
 
-// Imports topics with the guide's for_each, and then asks which ones are left.
-func TestRealDocs_CheckNamesUnmanagedTopics(t *testing.T) {
+func TestRealDocs_ImportWithForEachTakesNewTopics(t *testing.T) {
 	testenv.SkipShort(t)
 	c := freshSecure(t)
-	c.create(kafkatest.RealTopic{Name: "payments.booked"})
+	settings := map[string]string{"retention.ms": "86400000"}
+	c.create(kafkatest.RealTopic{Name: "payments.booked", Partitions: 2, Settings: settings})
+	c.create(kafkatest.RealTopic{Name: "payments.accounts"})
 	c.SetGrants(t, kafkatest.UserWriter, onAllTopics("Describe"),
-		kafkatest.Grant{Operations: []string{"DescribeConfigs"}, TopicPrefix: "payments."})
+		kafkatest.Grant{Operations: []string{"DescribeConfigs", "Create"}, TopicPrefix: "payments."})
 
 	page := docs("guides/import.md")
-	imports, check := blockWith(page, "name_regex"), blockWith(page, `check "`)
-	term := writerTerminal(c, imports)
-	term.shell(tftest.Success, commandInProseAfter(t, page, imports)).Contains(t, "Resources: 1 imported, 0 added")
+	recipe := blockWith(page, "name_regex")
+	term := writerTerminal(c, "")
+	term.WriteFiles(map[string]string{"topics.tf": recipe})
+	term.shell(tftest.Success, commandsAfter(t, page, recipe)).Contains(t, "Resources: 2 imported, 0 added")
 
-	term.WriteFiles(map[string]string{"check.tf": check})
-	command := commandInProseAfter(t, page, check)
-	term.shell(tftest.Success, command).Omits(t, "Warning")
+	term.WriteFiles(map[string]string{"topics.tf": editAfterImport(t, page, recipe)})
+	term.Apply(tftest.Success).Contains(t, "Resources: 0 added, 0 changed, 0 destroyed.")
+	term.expectUnmanaged()
+
+	term.shell(tftest.Success, "echo 'payments.new: {partitions: 3, replication_factor: 1, config: null}' >> topics.yaml")
+	term.Apply(tftest.Success).Contains(t, "Resources: 1 added, 0 changed, 0 destroyed.")
+	c.expectOverrides("payments.booked", settings)
 
 	// The principal cannot read the settings of the first.
 	c.create(kafkatest.RealTopic{Name: "by-hand"})
 	c.create(kafkatest.RealTopic{Name: "payments.test"})
-	term.shell(tftest.Success, command).Contains(t, "Unmanaged topics: by-hand, payments.test")
+	term.expectUnmanaged("by-hand", "payments.test")
+}
+
+// editAfterImport deletes the blocks that the page names after a recipe, and sets the for_each that it prints.
+func editAfterImport(t *testing.T, page, recipe string) string {
+	t.Helper()
+	steps := regexp.MustCompile("delete the (.*) blocks.*set `(for_each = [^`]+)`").FindStringSubmatch(page)
+	if steps == nil {
+		t.Fatal("the page does not say what to edit after the import")
+	}
+
+	for _, kind := range regexp.MustCompile("`(\\w+)`").FindAllStringSubmatch(steps[1], -1) {
+		recipe = regexp.MustCompile(`(?ms)^`+kind[1]+` .*?^}$`).ReplaceAllString(recipe, "")
+	}
+	return regexp.MustCompile(`for_each = .*`).ReplaceAllLiteralString(recipe, steps[2])
 }

@@ -304,41 +304,6 @@ this plan adds 132460314624 bytes of reserved storage, more than 107374182400
 	}
 }
 
-// The labels get a prefix, because they cannot begin with a digit or a hyphen. They are unique, because Kafka rejects
-// names that only differ in periods and underscores.
-func TestDocs_ImportBlocksWorkForEveryName(t *testing.T) {
-	t.Parallel()
-	fake := kafkatest.StartFake(t, tieredFake())
-	for _, name := range []string{"3ds.challenges", "_3ds.challenges", "-", "...", "Orders", "orders"} {
-		fake.CreateTopic(t, name, 1, nil)
-	}
-	block := blockWith(docs("guides/import.md"), "import_blocks")
-	w := tftest.NewWorkspace(t, "")
-
-	writeExample(w, fake, strings.Replace(block, `name_prefix = "orders."`, "", 1))
-	writeExample(w, fake, fmt.Sprint(w.Outputs()["import_blocks"]))
-	w.Plan(tftest.Changes, "-generate-config-out=topics.tf").Contains(t, "Plan: 6 to import, 0 to add, 0 to change")
-}
-
-func TestDocs_QueryEndsWithImportedTopics(t *testing.T) {
-	testenv.SkipShort(t)
-	t.Parallel()
-	fake := kafkatest.StartFake(t, tieredFake())
-	fake.CreateTopic(t, "payments.booked", 1, nil)
-
-	w := tftest.NewWorkspace(t, "")
-	w.UseNewest()
-	writeExample(w, fake, `provider "kafkastorage" {}`)
-	w.WriteFiles(map[string]string{"topics.tfquery.hcl": blocksOf(docs("list-resources/topic.md"), "terraform")[0]})
-	w.Env["TF_CLI_ARGS_apply"] = "-auto-approve"
-
-	var last tftest.Result
-	for command := range strings.Lines(commandsAfter(t, docs("guides/import.md"), ".tfquery.hcl")) {
-		last = w.MustRun(tftest.Success, strings.Fields(command)[1:]...)
-	}
-	last.Contains(t, "Resources: 1 imported, 0 added, 0 changed, 0 destroyed.")
-}
-
 func TestDocs_FirstTimelineExamplesHaveRealDates(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())

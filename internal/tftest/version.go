@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"sync"
 	"testing"
 
@@ -54,4 +55,5 @@ func (w *Workspace) UseNewest() {
 	if w.terraform = Newest(); w.terraform == "" {
 		w.T.Skip("only CI installs the newest Terraform")
 	}
+	w.Env["PATH"] = filepath.Dir(w.terraform) + string(filepath.ListSeparator) + os.Getenv("PATH") // for shells
 }

@@ -17,3 +17,10 @@ resource "kafkastorage_topic" "payments" {
   replication_factor = each.value.replication_factor
   config             = each.value.config
 }
+
+output "topics" {
+  value = yamlencode({
+    for name, t in kafkastorage_topic.payments :
+    name => { partitions = t.partitions, replication_factor = t.replication_factor, config = t.config }
+  })
+}

@@ -1,0 +1,93 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package e2e_test
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+// expectUnmanaged follows the guide's recipe for unmanaged topics, which must print exactly the given names.
+func (term terminal) expectUnmanaged(names ...string) {
+	t := term.T
+	t.Helper()
+	testenv.RequireTools(t, "jq")
+	page := docs("guides/import.md")
+	recipe := blockWith(page, `output "existing"`)
+
+	term.WriteFiles(map[string]string{"unmanaged.tf": recipe})
+	got := strings.Fields(term.shell(tftest.Success, commandsAfter(t, page, recipe)).Text)
+	if slices.Sort(got); !slices.Equal(got, names) {
+		t.Errorf("the unmanaged topics are %q, want %q", got, names)
+	}
+}
+
+// The labels get a prefix, because they cannot begin with a digit or a hyphen. They are unique, because Kafka rejects
+// names that only differ in periods and underscores.
+func TestDocs_ImportBlocksWorkForEveryName(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	for _, name := range []string{"3ds.challenges", "_3ds.challenges", "-", "...", "Orders", "orders"} {
+		fake.CreateTopic(t, name, 1, nil)
+	}
+	block := blockWith(docs("guides/import.md"), "import_blocks")
+	w := tftest.NewWorkspace(t, "")
+
+	writeExample(w, fake, strings.Replace(block, `name_prefix = "orders."`, "", 1))
+	writeExample(w, fake, fmt.Sprint(w.Outputs()["import_blocks"]))
+	w.Plan(tftest.Changes, "-generate-config-out=topics.tf").Contains(t, "Plan: 6 to import, 0 to add, 0 to change")
+}
+
+func TestDocs_QueryImportsAndTakesNewTopics(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.CreateTopic(t, "payments.booked", 1, nil)
+	fake.CreateTopic(t, "by-hand", 1, nil)
+
+	w := tftest.NewWorkspace(t, `provider "kafkastorage" {}`)
+	w.UseNewest()
+	w.WriteFiles(map[string]string{"topics.tfquery.hcl": blocksOf(docs("list-resources/topic.md"), "terraform")[0]})
+	term := openTerminal(w, fake)
+	term.approveApplies()
+	term.shell(tftest.Success, "terraform init")
+
+	term.shell(tftest.Success, commandsAfter(t, docs("guides/import.md"), ".tfquery.hcl")).
+		Contains(t, "Resources: 1 imported, 0 added, 0 changed, 0 destroyed.")
+
+	term.WriteFiles(map[string]string{"new.tf": topicAt("new", "payments.new", 1, "")})
+	term.Apply(tftest.Success).Contains(t, "Resources: 1 added, 0 changed, 0 destroyed.")
+	term.expectUnmanaged("by-hand")
+}
+
+// A topic that the configuration only reads, or only tiers, is not managed.
+func TestDocs_UnmanagedTopicsAreFoundInEveryLayout(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.CreateTopic(t, "read", 1, nil)
+	fake.CreateTopic(t, "tiered", 1, nil)
+
+	term := openTerminal(tftest.NewWorkspace(t, topic("single", 1, "")+tiered(`"tiered"`, oneDayLocally)+`
+data "kafkastorage_topic" "read" { name = "read" }
+module "team" { source = "./team" }
+`), fake)
+	if err := os.Mkdir(filepath.Join(term.Dir, "team"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	term.WriteFiles(map[string]string{
+		"team/main.tf": tftest.RequiredProviders + topicAt("t", "counted${count.index}", 1, "count = 2"),
+	})
+	term.approveApplies()
+	term.shell(tftest.Success, "terraform init; terraform apply")
+
+	term.expectUnmanaged("read", "tiered")
+}
