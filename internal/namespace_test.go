@@ -91,6 +91,10 @@ func TestMakeRegistry(t *testing.T) {
 		}
 	}
 
+	if strings.Contains(string(readFile(t, filepath.Join(dir, "README.md"))), "You need Go") {
+		t.Error("the README tells a registry's users that they need Go")
+	}
+
 	installation := string(readFile(t, filepath.Join(dir, "docs/guides/installation.md")))
 	if introduction, _, _ := strings.Cut(installation, "\n## "); !strings.Contains(introduction, "you are done") {
 		t.Errorf("the installation guide does not begin by telling a registry's users to stop:\n%s", introduction)

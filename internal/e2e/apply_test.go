@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
@@ -274,4 +275,22 @@ func TestApply_ReportsTheRecordsOfAReplacedTopic(t *testing.T) {
 	kafkatest.NewAuditor(t, fake.Bootstrap()).Produce("t")
 
 	w.Apply(tftest.Success, "-replace="+topicT).Contains(t, "Warning: "+titleDeletesData)
+}
+
+// The pipelines guide warns of this outcome. The budget holds 23 partitions, and another workspace takes the last 22.
+func TestApply_RenameThatNoLongerFitsLeavesNoTopic(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
+	w := limitedWorkspace(t, fake, "event_streams", "capacity_bytes = 42949672960")
+	w.ApplyConfig(topicAt("t", "old", 1, gibibyte))
+
+	w.Write(topicAt("t", "new", 3, gibibyte))
+	w.Plan(tftest.Changes, "-out=saved")
+	fake.CreateTopic(t, "other", 22, nil)
+
+	w.Apply(tftest.Failure, "saved").Contains(t, "Error: "+titleLimit)
+	if fake.Has("old") || fake.Has("new") {
+		t.Errorf("the old topic exists: %t, and the new one: %t", fake.Has("old"), fake.Has("new"))
+	}
 }
