@@ -75,6 +75,34 @@ func TestCreate_KeepsItsTurnWhileItIsThrottled(t *testing.T) {
 	})
 }
 
+// The creations are retried for the request timeout, as if a broker were restarting.
+func TestWrites_GiveUpTheirTurnForOtherRetries(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		client := opened(t, fake, conn.DefaultRequestTimeout)
+		fake.Throttle(time.Second)
+		if _, err := client.Topics.Create(deadline(t, time.Minute), asked("first")); err != nil {
+			t.Fatal(err)
+		}
+
+		fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "INVALID_REPLICATION_FACTOR"})
+		var creations sync.WaitGroup
+		creations.Go(func() {
+			together(9, func(name string) {
+				if _, err := client.Topics.Create(deadline(t, time.Minute), asked(name)); kafka.IsThrottled(err) {
+					t.Errorf("%s: %v", name, err)
+				}
+			})
+		})
+		synctest.Wait()
+
+		if err := client.Topics.Change(deadline(t, 10*time.Second), "first", set("retention.ms", "1")); err != nil {
+			t.Error(err)
+		}
+		creations.Wait()
+	})
+}
+
 func TestCreate_IsCanceledWhileItWaitsForItsTurn(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {

@@ -35,19 +35,10 @@ func newWriter(c *connection, cluster *ClusterReader) *writer {
 // write calls send and retries retriable errors for up to the request timeout, not counting the wait for its turn.
 // Throttling (KIP-599) is a sign of a healthy cluster, so it is retried until ctx ends. A request in flight is never
 // canceled, because its result must not be lost. factor is the number of brokers that the write requires.
-//
-// Once a broker has throttled, writes take turns. The broker pauses the connection again after each throttled request,
-// so those behind it would outlast their deadlines, and still be executed. A write keeps its turn for its retries,
-// because the next one would otherwise use up the quota that it has waited for.
 func (w *writer) write(ctx context.Context, factor int64, send func(context.Context) error) error {
 	w.wrote.Store(true)
-
-	var hasTurn bool
-	defer func() {
-		if hasTurn {
-			w.conn.EndTurn()
-		}
-	}()
+	turn := w.conn.NewTurn()
+	defer turn.End()
 
 	deadline := time.Now().Add(w.conn.RequestTimeout())
 	return w.conn.Retry(ctx, func() error {
@@ -55,25 +46,24 @@ func (w *writer) write(ctx context.Context, factor int64, send func(context.Cont
 			return ctx.Err()
 		}
 
-		if !hasTurn && w.conn.HasThrottled() {
-			hasTurn = w.conn.TakeTurn(ctx)
-			deadline = time.Now().Add(w.conn.RequestTimeout())
-		}
-		if !w.conn.AwaitThrottling(ctx) { // also if ctx has ended the wait for the turn
+		queued := time.Now()
+		if !turn.Await(ctx) {
 			return conn.Retriable(kerr.ThrottlingQuotaExceeded)
 		}
+		deadline = deadline.Add(time.Since(queued))
 
 		err := send(context.WithoutCancel(ctx))
 		var response *Error
 		switch {
 		case !errors.As(err, &response):
 			return err
-		case IsThrottled(err), isCreatingOthers(err):
+		case IsThrottled(err), isCreatingOthers(err): // it keeps its turn, or the next write would use up the quota
 			deadline = time.Now().Add(w.conn.RequestTimeout())
 			return conn.Retriable(err)
 		case time.Now().After(deadline):
 			return err
 		case isRetriable(err) && !IsUnknownTopic(err), w.brokersRestarting(factor, err): // the controller never lags
+			turn.End()
 			return conn.Retriable(err)
 		}
 		return err

@@ -25,30 +25,40 @@ func (t *throttles) OnBrokerThrottle(_ kgo.BrokerMetadata, interval time.Duratio
 	}
 }
 
-// HasThrottled reports whether a broker has ever throttled this client.
-func (c *Connection) HasThrottled() bool { return c.throttles.until.Load() != 0 }
-
-// TakeTurn blocks until no other write has its turn. It returns false if ctx ends first. Otherwise, the caller must
-// call [Connection.EndTurn].
-func (c *Connection) TakeTurn(ctx context.Context) bool {
-	select {
-	case c.throttles.turn <- struct{}{}:
-		return true
-	case <-ctx.Done():
-		return false
-	}
+// Turn is the right of one write to be sent. Once a broker has throttled, only one write has it at a time: the broker
+// pauses the connection again after each throttled request, so those behind it would outlast their deadlines, and still
+// be executed.
+type Turn struct {
+	throttles *throttles
+	isHeld    bool
 }
 
-// EndTurn lets the next write take its turn.
-func (c *Connection) EndTurn() { <-c.throttles.turn }
+// NewTurn returns a turn that has not begun. The caller must end it.
+func (c *Connection) NewTurn() *Turn { return &Turn{throttles: &c.throttles} }
 
-// AwaitThrottling blocks until throttling ends. It returns false if ctx has ended by then.
-func (c *Connection) AwaitThrottling(ctx context.Context) bool {
+// Await blocks until the write has its turn and throttling has ended. It returns false if ctx has ended by then.
+func (t *Turn) Await(ctx context.Context) bool {
+	if !t.isHeld && t.throttles.until.Load() != 0 {
+		select {
+		case t.throttles.turn <- struct{}{}:
+			t.isHeld = true
+		case <-ctx.Done():
+		}
+	}
+
 	select {
-	case <-time.After(time.Until(time.UnixMilli(c.throttles.until.Load()))):
+	case <-time.After(time.Until(time.UnixMilli(t.throttles.until.Load()))):
 	case <-ctx.Done():
 	}
 	return ctx.Err() == nil
+}
+
+// End lets the next write have its turn. It does nothing if this one does not have it.
+func (t *Turn) End() {
+	if t.isHeld {
+		t.isHeld = false
+		<-t.throttles.turn
+	}
 }
 
 // withTimeout returns a context with the timeout, extended by the remaining throttle time.
