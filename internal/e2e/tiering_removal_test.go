@@ -162,7 +162,7 @@ func TestTieringRemoval_NamesTheMissingDirectory(t *testing.T) {
 }
 
 // The brokers stop answering ListOffsets after the plan, which the check of the storage in Delete waits for.
-func TestTieringRemoval_SpendsNoTimeOnAWarningBeforeItsWrite(t *testing.T) {
+func TestTieringRemoval_IsNotFailedByTheCheckForAWarning(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
 	fake := tieredCluster(t)

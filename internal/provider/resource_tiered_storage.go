@@ -205,9 +205,6 @@ func (r *tieredStorageResource) Delete(ctx context.Context, req resource.DeleteR
 		return
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-
-	problems := r.disable(ctx, c, state, privateString(ctx, req.Private, shownLossKey) == name)
+	problems := r.disable(ctx, c, state, privateString(ctx, req.Private, shownLossKey) == name, timeout)
 	resp.Diagnostics.Append(s.reporter.Report(problems, func(string) path.Path { return path.Empty() })...)
 }

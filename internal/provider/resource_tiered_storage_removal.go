@@ -8,6 +8,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"time"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
 
@@ -161,11 +162,15 @@ func (p *tieredStoragePlanner) planUncheckedRemoval(isProtected bool) {
 }
 
 // disable sends the change of Delete. It checks the consent again, because the plan of a tainted resource has no state.
+// The checks and the write each get the whole timeout, so that a check that only warns cannot fail the write.
 func (r *tieredStorageResource) disable(
-	ctx context.Context, c *clusterInfo, state tieredStorageModel, isLossShown bool,
+	ctx context.Context, c *clusterInfo, state tieredStorageModel, isLossShown bool, timeout time.Duration,
 ) []problem.Problem {
+	checks, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+
 	s, name := r.session, state.topic()
-	topic, err := s.client.Cluster.Reread(ctx, name)
+	topic, err := s.client.Cluster.Reread(checks, name)
 	if kafka.IsUnknownTopic(err) {
 		return nil // the settings were deleted with the topic
 	}
@@ -177,20 +182,23 @@ func (r *tieredStorageResource) disable(
 	tiers := c.disableTieredStorage(name, live, state.DeleteRemoteData.ValueBool())
 	problems := c.CheckTieredStorage(name, live, nil, tiers)
 	if !problem.HasError(problems) && !isLossShown {
-		problems = append(problems, s.loss.recheckDisabling(ctx, c, name, c.With(live, tiers.Settings))...)
+		problems = append(problems, s.loss.recheckDisabling(checks, c, name, c.With(live, tiers.Settings))...)
 	}
 	if problem.HasError(problems) || tiers.Settings.Empty() {
 		return problems
 	}
 
+	// The plan has not checked the storage if it had no cluster, or if the resource was tainted. The check comes first,
+	// because it measures the rate in the remote tier.
+	problems = append(problems, s.checkRemoval(checks, c, name, tiers)...)
+
+	ctx, cancel = context.WithTimeout(ctx, timeout)
+	defer cancel()
+
 	if err := s.client.Topics.Change(ctx, name, tiers.Settings); err != nil {
 		return []problem.Problem{rejection(s.settings, err, "change", name, tiers.Settings)}
 	}
 	s.changes.RecordTopic(ctx, "removed the tiered settings of", name)
-
-	// The plan has not checked the storage if it had no cluster, or if the resource was tainted. The check only warns,
-	// so it must not use up the time of the write.
-	problems = append(problems, s.checkRemoval(ctx, c, name, tiers)...)
 	s.unmarkRate(c, name)
 	return problems
 }
