@@ -131,41 +131,53 @@ func (e excess) describeFreeing() string {
 		strings.Join(changes, ", and "))
 }
 
-func describeChanges(b *booking) string { return strings.Join(changesOf(b), " and ") }
+// describeChanges says why an existing topic may grow, or is empty.
+func describeChanges(b *booking) string {
+	causes, _ := changesOf(b)
+	return strings.Join(causes, " and ")
+}
 
-// changesOf lists the changes with which both resources of an existing topic may make it grow.
-func changesOf(b *booking) (changes []string) {
+// changesOf lists what both resources of an existing topic change about its size. Cuts of its retention are apart from
+// the changes that may cause growth.
+func changesOf(b *booking) (causes, cuts []string) {
 	if !b.topic.exists {
-		return nil
+		return nil, nil
 	}
 
-	add := func(change string) {
-		if !slices.Contains(changes, change) {
-			changes = append(changes, change)
+	add := func(list *[]string, change string) {
+		if !slices.Contains(*list, change) {
+			*list = append(*list, change)
 		}
 	}
 
 	before := b.topic.state
 	for _, after := range b.change.States {
 		if after.Partitions != before.Partitions {
-			add(fmt.Sprintf("partitions = %d", after.Partitions))
+			add(&causes, fmt.Sprintf("partitions = %d", after.Partitions))
 		}
 		if after.ReplicationFactor != before.ReplicationFactor {
-			add(fmt.Sprintf("replication_factor = %d", after.ReplicationFactor))
+			add(&causes, fmt.Sprintf("replication_factor = %d", after.ReplicationFactor))
 		}
 	}
 	for _, key := range sizeSettings {
 		for _, after := range b.change.States {
+			if topicconfig.Equal(key, before.Settings[key], after.Settings[key]) {
+				continue
+			}
+
 			_, isOverride := after.Overrides[key]
-			if !topicconfig.Equal(key, before.Settings[key], after.Settings[key]) && !b.topic.isCut(key, after) {
-				add(strings.Replace(after.Settings.Explain(key, isOverride), key, cmp.Or(b.argumentFor(key), key), 1))
+			change := strings.Replace(after.Settings.Explain(key, isOverride), key, cmp.Or(b.argumentFor(key), key), 1)
+			if b.topic.isCut(key, after) {
+				add(&cuts, change)
+			} else {
+				add(&causes, change)
 			}
 		}
 	}
 	if b.change.RaisesRate {
-		add(fmt.Sprintf("%s = %d", topicconfig.Throughput, b.change.DeclaredRate))
+		add(&causes, fmt.Sprintf("%s = %d", topicconfig.Throughput, b.change.DeclaredRate))
 	}
-	return changes
+	return causes, cuts
 }
 
 // nameTopics returns `topic "a"` or `topics "a" and "b"`.

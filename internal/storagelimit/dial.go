@@ -143,7 +143,7 @@ func (l *Ledger) positionOn(d dial, b *booking) (position, bool) {
 // least is the lowest value worth naming. Today's value only is if the plan changes something else too, because it
 // would otherwise disguise an undo.
 func (p position) least() int64 {
-	if p.today > 0 && (len(changesOf(p.booking)) > 1 || p.booking.hasCut()) {
+	if causes, cuts := changesOf(p.booking); p.today > 0 && len(causes)+len(cuts) > 1 {
 		return p.today
 	}
 	return max(p.today+1, p.floor)
@@ -178,16 +178,13 @@ var retentionDials = map[string]dial{
 	topicconfig.RetentionBytes: sizeDial, topicconfig.LocalRetentionBytes: sizeDial,
 }
 
-// isCut reports whether a setting is a retention that a planned state lowers, which never makes the topic grow.
+// isCut reports whether a planned state lowers a retention, which never makes the topic grow. A first size limit is no
+// cut, because it can reserve more than the topic stores.
 func (t *topic) isCut(key string, after plan.State) bool {
 	d, isRetention := retentionDials[key]
 	planned, err := after.Settings.Integer(key)
-	return isRetention && err == nil && planned >= 0 && planned < t.valueOf(d, key)
-}
-
-// hasCut reports whether the plan lowers a retention of the topic.
-func (b *booking) hasCut() bool {
-	return slices.ContainsFunc(sizeSettings, func(key string) bool { return b.topic.isCut(key, b.finalState()) })
+	today := t.valueOf(d, key)
+	return isRetention && err == nil && planned >= 0 && planned < today && (d != sizeDial || today != noLimit)
 }
 
 // allows reports whether the platform and the topic's local retention permit a value.

@@ -178,7 +178,7 @@ func (e excess) isFair(kept fraction, edits ...*booking) bool {
 // that only raises declared rates describes traffic that exists anyway, so undoing it would free nothing.
 func (e excess) undo(s search) *remedy {
 	l := e.ledger
-	changed := slices.DeleteFunc(l.growersOn(s.limits), func(b *booking) bool { return changesOf(b) == nil })
+	changed := slices.DeleteFunc(l.growersOn(s.limits), func(b *booking) bool { return describeChanges(b) == "" })
 	if len(changed) == 0 || e.on.judge() != exceeded || s.followsRemedy {
 		return nil
 	}

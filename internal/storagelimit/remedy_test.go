@@ -59,8 +59,16 @@ func remedyScenarios() (all []scenario) {
 	wider := disks().with("t", timed(7), 8000*mib, 7*day)
 	add("one of two changes is taken back", wider, measured, `"t": set "retention.ms" = "604800000" (7 days).`,
 		one("t", topic(6, 1, 30*day, unlimited), 0))
-	add("the other change may be a cut", wider, measured, `"t": set "retention.ms" = "604800000" (7 days)`,
-		one("t", topic(3, 1, 30*day, 100*gib), 0))
+	add("the other change may be a cut", disks().with("t", topic(3, 1, 7*day, 200*gib), 8000*mib, 7*day), measured,
+		`"t": set "retention.ms" = "604800000" (7 days)`, one("t", topic(3, 1, 30*day, 100*gib), 0))
+
+	unusedLocal := func(days int64) plan.State {
+		return topic(3, 1, days*day, unlimited, fmt.Sprint("local.retention.ms=", day))
+	}
+	add("an unchanged setting is no cut", disks().with("t", unusedLocal(7), 8000*mib, 7*day), measured, "Undo that",
+		one("t", unusedLocal(30), 0))
+	add("a first size limit is a cause of growth", disks().idle("t", timed(7), mib), capacity(30*gib, 85),
+		"partitions = 4 and retention.bytes = ", one("t", topic(4, 1, 7*day, 2000*gib), 0))
 
 	tiered := topic(3, 1, 90*day, unlimited, "remote.storage.enable=true", fmt.Sprint("local.retention.ms=", 7*day))
 	add("a cap spares the remote tier", disks(), measured,

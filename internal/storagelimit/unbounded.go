@@ -96,7 +96,8 @@ func (l *Ledger) describeCommonLimit(topics []*booking, seen coverage) string {
 		}
 	}
 	return cmp.Or(correctCapacityUnit(l),
-		fmt.Sprintf("Set %q on %s. No value fits until there is more room.", key, l.nameUnbounded(topics)))
+		fmt.Sprintf("Set %q on %s. No value fits until there is more room, or the plan needs less.",
+			key, l.nameUnbounded(topics)))
 }
 
 // nameUnbounded names one topic, or all new ones that need a size limit, so that a reader can also find those that the
