@@ -66,16 +66,18 @@ func TestAdvice_SparesADefaultThatExistingTopicsShare(t *testing.T) {
 	tftest.Result{Text: expectRejection(w, longer.String(), 6).Detail}.Omits(t, "Do not lower")
 }
 
-// "logs" is larger than "orders", but belongs to someone else.
+// "logs" is larger than "orders", but belongs to someone else. A module's default also reaches beyond the budget.
 func TestAdvice_KeepsAFirstSizeLimitFromExistingTopics(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
 	orders := existingTopic("orders", 12, 7)
-	w := adoptingSandbox(t, orders, terabytes3)
-
 	planned := slices.Concat(orders, equalTopics("t", 7, 0, weekly()))
-	expectEditPasses(w, planned, expectRejection(w, planned.String(), 7,
-		`Do not lower "retention.bytes" on existing topics such as "orders", or in a default that they use`))
+
+	for _, prefix := range []string{"", `topic_prefix = "t"`} {
+		w := adoptingSandbox(t, orders, terabytes3, prefix)
+		expectEditPasses(w, planned, expectRejection(w, planned.String(), 7,
+			`Do not lower "retention.bytes" on existing topics such as "orders", or in a default that they use`))
+	}
 }
 
 func TestAdvice_DescribesTheTopicsThatNeedASizeLimit(t *testing.T) {

@@ -157,9 +157,10 @@ func (l *Ledger) sharingWith(o option) *position {
 
 	sharing := l.ranked(func(b *booking) int64 {
 		t := b.topic
-		keepsRecords := t.exists && !b.change.Deletes && !t.Bounds.CompactsOnly && l.cluster.Counts(t.name)
+		keepsRecords := t.exists && !b.change.Deletes && !t.Bounds.CompactsOnly
+		mayShare := l.cluster.Counts(t.name) || l.manages(b)
 		mustChange := isEdited[t] || key == topicconfig.RetentionBytes && l.needsSizeLimit(b)
-		if !keepsRecords || mustChange || !lowered[b.state.Settings[key]] {
+		if !keepsRecords || !mayShare || mustChange || !lowered[b.state.Settings[key]] {
 			return 0
 		}
 		return max(t.Stored.Bytes, 1)
@@ -168,8 +169,11 @@ func (l *Ledger) sharingWith(o option) *position {
 		return nil
 	}
 
-	managed := slices.IndexFunc(sharing, func(b *booking) bool {
-		return b.change.Topic != "" || l.IsManaged != nil && l.IsManaged(b.topic.name)
-	})
-	return &position{booking: sharing[max(managed, 0)], dial: o.assignments[0].dial, key: key}
+	example := sharing[max(slices.IndexFunc(sharing, l.manages), 0)]
+	return &position{booking: example, dial: o.assignments[0].dial, key: key}
+}
+
+// manages reports whether a topic belongs to the configuration that is planned.
+func (l *Ledger) manages(b *booking) bool {
+	return b.change.Topic != "" || l.IsManaged != nil && l.IsManaged(b.topic.name)
 }

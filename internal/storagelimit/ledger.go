@@ -20,7 +20,7 @@ import (
 // replaced or has two resources counts once. It is not safe for concurrent use.
 type Ledger struct {
 	// IsManaged, unless it is nil, reports whether the configuration has a topic, even an unchanged one. It only
-	// chooses the example in a message.
+	// affects messages.
 	IsManaged func(topic string) bool
 
 	cluster  *plan.Cluster
