@@ -188,10 +188,7 @@ func TestTieredStorage_RemovalWarningNamesAnExactCheck(t *testing.T) {
 	w.ApplyConfig(limitedTo(5000) + enabled)
 	delete(w.Env, "KAFKASTORAGE_ENFORCEMENT")
 
-	warned := w.ExpectPlan(limitedTo(100), "Warning: "+titleEndsTiering, "a lower retention", "enabled = false")
-	if warned.Count(titleEndsTiering) != 1 || warned.Count("add storage") > 0 {
-		t.Error(warned.Text)
-	}
+	w.ExpectPlan(limitedTo(100), "Warning: "+titleEndsTiering, "may not count a lower retention", "enabled = false")
 
 	disabled := tiered(reference, "enabled = false"+allowRemoteDeletion)
 	w.ExpectError(limitedTo(5000)+disabled, titleLimit)

@@ -86,7 +86,7 @@ func (c Checker) CheckUntiered() []problem.Problem {
 		"at least %s. The limit is %s.\n"+
 		"That figure may not count a lower retention in the same run, and does not apply if the run also deletes the "+
 		"topic itself. For an exact check, keep the kafkastorage_topic_tiered_storage resource, apply any "+
-		"lower retention first, and then set enabled = false.",
+		"lower retention first, and then set enabled = false. If the topic does not fit, add storage.",
 		nameTopics(l.ranked(func(b *booking) int64 { return b.untieredOn(on) })), on.name(),
 		on.describeFill(&filled), on.describeLimit())
 	return []problem.Problem{found}
