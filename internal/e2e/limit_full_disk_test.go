@@ -20,7 +20,8 @@ func TestLimit_WarnsAboutADiskThatKafkaMayChoose(t *testing.T) {
 	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1000 << 30, UsedOn: map[int32]int64{3: 880 << 30}})
 
 	const arguments = "replication_factor = 2\nthroughput_bytes_per_second = 10000"
-	planned := topic("a", 3, arguments) + topic("b", 3, arguments)
+	planned := topic("t", 3, arguments) + tiered(reference, oneDayLocally) +
+		topic("u", 3, arguments+"\ndepends_on = ["+topicT+"]")
 	for _, enforcement := range []string{"error", "strict"} {
 		w := limitedWorkspace(t, fake, "kafka", fmt.Sprintf("enforcement = %q", enforcement))
 		code, messages := planInFull(w, planned)

@@ -87,7 +87,7 @@ func (l *storageLimiter) checkTieredStorage(
 ) []problem.Problem {
 	_, states := c.States(name, topic, &tiers)
 	planned := storagelimit.Proposal{
-		Topic: name, States: states, DeclaredRate: rate, HasTierResource: true,
+		Topic: name, States: states, DeclaredRate: rate, HasTierResource: true, FromTierResource: true,
 		KeepsSettings: topic == nil && rate > 0, // an apply does not plan the unchanged topic, which would say so
 	}
 	if l.settings.LimitUnknown {
@@ -110,7 +110,7 @@ func (l *storageLimiter) checkRemoval(
 	l.waiting = append(l.waiting, storagelimit.Proposal{Topic: name, DeclaredRate: rate, EndsTiering: &tiers.Settings})
 	l.bookWaiting(ctx, c)
 
-	checker := l.checks.checker("tiered storage of "+name, nil) // so that the topic's own call repeats no warning
+	checker := l.checks.checker(tieredSubject(name), nil)
 	return append(l.checkDisks(ctx, storagelimit.Warn), checker.CheckRemoval(name)...)
 }
 

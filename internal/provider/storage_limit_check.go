@@ -41,6 +41,9 @@ func (s *storageCheck) judge(
 		return problems
 	}
 
+	if change.FromTierResource {
+		checker.Subject = tieredSubject(change.Topic)
+	}
 	advisories := append(checker.CheckUntiered(), checker.CheckFullDisk(change.Topic)...)
 	for _, gap := range s.ledger.Gaps() {
 		switch {
@@ -55,6 +58,9 @@ func (s *storageCheck) judge(
 	problems = append(problems, s.checkCapacity(ctx, growth)...)
 	return append(l.tighten(s.enforcement, problems, change.MayGrow(&s.cluster.Cluster)), advisories...)
 }
+
+// tieredSubject keeps a topic's two resources from both showing a warning that the plan gets once.
+func tieredSubject(topic string) string { return "tiered storage of " + topic }
 
 func (s *storageCheck) checker(subject string, awaitPlan func() bool) storagelimit.Checker {
 	return storagelimit.Checker{

@@ -30,6 +30,8 @@ type Proposal struct {
 	Deletes bool
 	// HasTierResource is set if a tiered storage resource manages the local retention.
 	HasTierResource bool
+	// FromTierResource is set if that resource makes the proposal. The ledger ignores it.
+	FromTierResource bool
 	// EndsTiering is what the deletion of a tiered storage resource sends, or nil. The verdict ignores it, because the
 	// topic may be deleted next.
 	EndsTiering *topicconfig.Alteration
