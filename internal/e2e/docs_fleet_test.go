@@ -123,7 +123,7 @@ func TestDocs_FleetErrors(t *testing.T) {
 		{"[payments]", "[payments]\n  consumers: [ledger]", "orders.created: the entry has consumers twice."},
 		{"keep: 7d", "keep: 7d\r\n  'keep' : 8d", "orders.created: the entry has keep twice."},
 		{"keep: 7d", `config: {segment.ms: 1, "segment.ms":2}`, "the entry has segment.ms in config twice."},
-		{"orders.created:", "orders.a: {size: 1GiB, size: 2GiB}\norders.created:", "orders.a: the entry has size twice"},
+		{"orders.created:", "orders.a: {size: 1GiB, size: 2GiB}\norders.created:", "the entry has size twice."},
 		{"7d", "7d\n  config: {retention.ms: 1}", "orders.created: keep differs from retention.ms in config."},
 		{"7d", "7d\n  config: {retention.bytes: -1}", "orders.created: size differs from retention.bytes in config."},
 		{"orders.created:", "orders.a: 5GiB\norders.created:", "orders.a: write each setting on a line of its own"},

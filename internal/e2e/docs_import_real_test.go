@@ -77,7 +77,8 @@ func TestRealDocs_ImportWithForEachTakesNewTopics(t *testing.T) {
 	term.Apply(tftest.Success).Contains(t, "Resources: 0 added, 0 changed, 0 destroyed.")
 	term.expectUnmanaged()
 
-	term.shell(tftest.Success, "echo 'payments.new: {partitions: 3, replication_factor: 1, config: null}' >> topics.yaml")
+	const entry = "payments.new: {partitions: 3, replication_factor: 1, config: null}"
+	term.shell(tftest.Success, "echo '"+entry+"' >> topics.yaml")
 	term.Apply(tftest.Success).Contains(t, "Resources: 1 added, 0 changed, 0 destroyed.")
 	c.expectOverrides("payments.booked", settings)
 
