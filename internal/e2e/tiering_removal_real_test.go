@@ -7,9 +7,7 @@ package e2e_test
 
 import (
 	"context"
-	"fmt"
 	"testing"
-	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
@@ -23,13 +21,13 @@ func TestRealTieringRemoval_MeasuresTheRateBeforeItDeletesTheRemoteTier(t *testi
 	c := dedicatedReal(t, kafkatest.RealOptions{Tiered: true, Relayed: true})
 	c.Relay.SetDisks(100*mebibyte, 0)
 	c.create(kafkatest.RealTopic{Name: "t", Partitions: 1, Settings: map[string]string{
-		enableKey: "true", retentionMs: fmt.Sprint(60 * dayMs), "segment.bytes": "1048576", "segment.ms": "3000000",
+		enableKey: "true", retentionMs: "5184000000", "segment.bytes": "1048576", "segment.ms": "3000000",
 	}})
 	c.do(func(ctx context.Context) error {
 		return kafkatest.WriteAgedTo(ctx, c.Bootstrap(), "t", 1, 100_000, hourly(9*24))
 	})
 
-	twoHours := fmt.Sprint((2 * time.Hour).Milliseconds())
+	const twoHours = "7200000"
 	c.alter("t", kafkatest.RealChange{Set: map[string]string{localKey: twoHours}})
 	c.AwaitOffsets(t, "t", 0, func(o kafkatest.Offsets) bool { return o.Latest-o.EarliestLocal <= 3 })
 
