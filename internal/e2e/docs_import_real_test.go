@@ -77,7 +77,7 @@ func TestRealDocs_ImportWithForEachTakesNewTopics(t *testing.T) {
 	term.Apply(tftest.Success).Contains(t, "Resources: 0 added, 0 changed, 0 destroyed.")
 	term.expectUnmanaged()
 
-	const entry = "payments.new: {partitions: 3, replication_factor: 1, config: null}"
+	const entry = "payments.new: {partitions: 3, replication_factor: 1}"
 	term.shell(tftest.Success, "echo '"+entry+"' >> topics.yaml")
 	term.Apply(tftest.Success).Contains(t, "Resources: 1 added, 0 changed, 0 destroyed.")
 	c.expectOverrides("payments.booked", settings)

@@ -15,7 +15,7 @@ resource "kafkastorage_topic" "payments" {
   name               = each.key
   partitions         = each.value.partitions
   replication_factor = each.value.replication_factor
-  config             = each.value.config
+  config             = try(each.value.config, null)
 }
 
 output "topics" {
