@@ -89,8 +89,8 @@ func TestAdvice_DescribesTheTopicsThatNeedASizeLimit(t *testing.T) {
 	declared := equalTopics("declared", 12, 100, weekly())
 
 	for want, others := range map[string]bulkPlan{
-		`on the 12 new topics without a size limit: "unbounded0"`:                          limited,
-		"on the 12 new topics without a size limit, apart from those with a declared rate": declared,
+		`on the 12 new topics without a size limit: "unbounded0"`:                   limited,
+		"on the 12 new topics that neither a size limit nor a declared rate bounds": declared,
 	} {
 		planned := slices.Concat(others, unbounded)
 		expectEditPasses(w, planned, expectRejection(w, planned.String(), 24, want))

@@ -96,7 +96,7 @@ func (l *Ledger) describeCommonLimit(topics []*booking, seen coverage) string {
 		}
 	}
 	return cmp.Or(correctCapacityUnit(l),
-		fmt.Sprintf("Set %q on %s. No value fits until there is more room, or the plan needs less.",
+		fmt.Sprintf("No size limit fits yet. Fix any other error or make room, and then set %q on %s.",
 			key, l.nameUnbounded(topics)))
 }
 
@@ -111,7 +111,7 @@ func (l *Ledger) nameUnbounded(topics []*booking) string {
 	for _, b := range l.bookings {
 		isNew := !b.topic.exists && len(b.change.States) > 0
 		if isNew && b.known.certainty == Computed { // it passes without a size limit
-			which = "without a size limit, apart from those with a declared rate and a finite retention"
+			which = "that neither a size limit nor a declared rate bounds"
 		}
 	}
 	return fmt.Sprintf("the %d new topics %s: %s", len(topics), which, listTopics(topics))

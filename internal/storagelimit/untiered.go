@@ -82,11 +82,11 @@ func (c Checker) CheckUntiered() []problem.Problem {
 	filled.add(on.expected.value())
 	filled.add(on.untiered.value())
 
-	found.Detail = fmt.Sprintf("Without tiered storage, the brokers keep all records of %s, which would fill %s to "+
+	found.Detail = fmt.Sprintf("Without tiered storage, the brokers keep all records of %s, which could fill %s to "+
 		"at least %s. The limit is %s.\n"+
 		"That figure may not count a lower retention in the same run, and does not apply if the run also deletes the "+
 		"topic itself. For an exact check, keep the kafkastorage_topic_tiered_storage resource, apply any "+
-		"lower retention first, and then set enabled = false. If the topic does not fit, add storage.",
+		"planned cut of the retention first, and then set enabled = false. If the topic does not fit, add storage.",
 		nameTopics(l.ranked(func(b *booking) int64 { return b.untieredOn(on) })), on.name(),
 		on.describeFill(&filled), on.describeLimit())
 	return []problem.Problem{found}
