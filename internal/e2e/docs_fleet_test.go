@@ -124,6 +124,9 @@ func TestDocs_FleetErrors(t *testing.T) {
 		{"keep: 7d", "keep: 7d\r\n  'keep' : 8d", "orders.created: the entry has keep twice."},
 		{"keep: 7d", `config: {segment.ms: 1, "segment.ms":2}`, "the entry has segment.ms in config twice."},
 		{"orders.created:", "orders.a: {size: 1GiB, size: 2GiB}\norders.created:", "the entry has size twice."},
+		{"keep: 7d", "keep\t: 7d\n  keep: 8d", "orders.created: the entry has keep twice."},
+		{"7d", "7d\n  <<: {keep: 1d}", "orders.created: << would override keep. Put << first."},
+		{"7d", "7d\n  config: {segment.ms: 1, <<: {segment.ms: 2}}", "<< would override segment.ms."},
 		{"7d", "7d\n  config: {retention.ms: 1}", "orders.created: keep differs from retention.ms in config."},
 		{"7d", "7d\n  config: {retention.bytes: -1}", "orders.created: size differs from retention.bytes in config."},
 		{"orders.created:", "orders.a: 5GiB\norders.created:", "orders.a: write each setting on a line of its own"},
@@ -192,6 +195,7 @@ orders.b:
 		"a value on its own line":    replace("size: ", "size:\n    "),
 		"an anchor": "orders.b: &b {size: 1GiB, keep: 7d}\n" +
 			"orders.a:\n  <<: *b\n  keep: 1w\n  consumers: [ledger]\n  config: {segment.ms: 86400000}",
+		"a merge after other keys": replace("  keep: 7d", "  <<: {keep: 7d}"),
 		"flow style": "orders.a: {size: 1GiB, keep: 7d,\n  consumers: [ledger], config: {segment.ms: 86400000}}\n" +
 			"orders.b: {size: 1GiB, keep: 7d}",
 		"JSON": `{"orders.a":{"size":"1GiB","keep":"7d","consumers":["ledger"],"config":{"segment.ms":86400000}},` +

@@ -81,8 +81,8 @@ locals {
   unknown = { for name, entry in local.entries : name => setsubtract(keys(entry), local.keys) }
 
   # yamldecode silently keeps the last of two equal keys. To see both, the file is decoded again with a number at the end
-  # of each key, as in keep~12. A number that lands in a comment or a value does no harm.
-  pieces   = split("\u0001", replace(file(var.file), "/[\"'] *:| *:(\\s|$)/", "\u0001$0"))
+  # of each key, as in keep~12. If a number in a quoted value breaks the syntax, the file goes without these checks.
+  pieces   = split("\u0001", replace(file(var.file), "/[\"'][ \t]*:|[ \t]*:(\\s|$)/", "\u0001$0"))
   numbered = try(merge(yamldecode(join("", [for i, piece in local.pieces : i == 0 ? piece : "~${i}${piece}"])), {}), {})
 
   # For each topic, a list of keys for each time that the file has the topic.
@@ -98,11 +98,24 @@ locals {
     name => distinct([for i, key in lists[0] : key if index(lists[0], key) < i && !startswith(key, "<<")])
   }
 
+  # Contrary to YAML, yamldecode lets a merge (<<) override the keys before it.
+  overridden = {
+    for name, entry in local.numbered : replace(name, "/~\\d+$/", "") => flatten([
+      for map in concat([entry], try(values(entry), [])) : [
+        for merge_key in try(keys(map), []) : setintersection(
+          [for key in keys(map) : split("~", key)[0] if try(split("~", key)[1] < split("~", merge_key)[1], false)],
+          [for key in try(keys(map[merge_key]), []) : split("~", key)[0]],
+        ) if startswith(merge_key, "<<")
+      ]
+    ])...
+  }
+
   errors = {
     for name, entry in local.entries : name => compact([
       startswith(name, var.prefix) ? "" : "the name must begin with ${var.prefix}",
       try(length(local.occurrences[name]), 1) == 1 ? "" : "the file has this topic twice.",
       join(" ", [for key in try(local.repeated[name], []) : "the entry has ${key} twice. Merge the two."]),
+      join(" ", [for key in try(local.overridden[name][0], []) : "<< would override ${key}. Put << first."]),
       length(local.unknown[name]) == 0 ? "" :
       "unknown key ${join(", ", local.unknown[name])}. Use ${join(", ", local.keys)}.",
 
