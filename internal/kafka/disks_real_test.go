@@ -195,14 +195,24 @@ func TestRealOffsets_MeasureRateAndSteadyStateSize(t *testing.T) {
 		return
 	}
 
-	all := real.Admin(t)
-	real.AwaitOffsets(t, "tiered", 0, func(o kafkatest.Offsets) bool {
-		return o.EarliestLocal >= 1550 && o.LatestTiered >= 1950 && o.Earliest >= 350 &&
-			replicasAgree(t, all, "tiered")
-	})
+	// Kafka deletes whole segments, so it is done once a log has less than a segment of expired records.
+	const segmentRecords = 17 // two hours of traffic
+	isTrimmed := func(ages []time.Duration, start int64, retention time.Duration) bool {
+		return ages[start+segmentRecords-1] < retention
+	}
 
-	real.AwaitOffsets(t, "steady", 0, func(o kafkatest.Offsets) bool {
-		return o.Earliest >= 350 && replicasAgree(t, all, "steady")
+	// Sizes and offsets are read one after the other, so they only match if no log changes in between.
+	all := real.Admin(t)
+	for name, topic := range topics {
+		real.AwaitOffsets(t, name, 0, func(o kafkatest.Offsets) bool {
+			return isTrimmed(topic.ages, o.Earliest, 8*day) && replicasAgree(t, all, name)
+		})
+	}
+
+	real.AwaitOffsets(t, "tiered", 0, func(o kafkatest.Offsets) bool {
+		isUploaded := o.Latest-o.LatestTiered-1 <= segmentRecords
+		return isUploaded && isTrimmed(topics["tiered"].ages, o.EarliestLocal, 2*day) &&
+			replicasAgree(t, all, "tiered")
 	})
 
 	client, err := New(conn.Config{Servers: strings.Split(real.Bootstrap(), ",")}, Options{})
