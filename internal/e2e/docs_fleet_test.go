@@ -126,6 +126,7 @@ func TestDocs_FleetErrors(t *testing.T) {
 		{"orders.created:", "orders.a: {size: 1GiB, size: 2GiB}\norders.created:", "the entry has size twice."},
 		{"keep: 7d", "keep\t: 7d\n  keep: 8d", "orders.created: the entry has keep twice."},
 		{"7d", "7d\n  <<: {keep: 1d}", "orders.created: << would override keep. Put << first."},
+		{"7d", "7d\n  <<: {<<: {keep: 1d}}", "orders.created: << would override keep. Put << first."},
 		{"7d", "7d\n  config: {segment.ms: 1, <<: {segment.ms: 2}}", "<< would override segment.ms."},
 		{"7d", "7d\n  config: {retention.ms: 1}", "orders.created: keep differs from retention.ms in config."},
 		{"7d", "7d\n  config: {retention.bytes: -1}", "orders.created: size differs from retention.bytes in config."},
@@ -196,6 +197,7 @@ orders.b:
 		"an anchor": "orders.b: &b {size: 1GiB, keep: 7d}\n" +
 			"orders.a:\n  <<: *b\n  keep: 1w\n  consumers: [ledger]\n  config: {segment.ms: 86400000}",
 		"a merge after other keys": replace("  keep: 7d", "  <<: {keep: 7d}"),
+		"two merges, one chained":  replace("  keep: 7d", "  <<: {}\n  <<: {<<: {keep: 7d}}"),
 		"flow style": "orders.a: {size: 1GiB, keep: 7d,\n  consumers: [ledger], config: {segment.ms: 86400000}}\n" +
 			"orders.b: {size: 1GiB, keep: 7d}",
 		"JSON": `{"orders.a":{"size":"1GiB","keep":"7d","consumers":["ledger"],"config":{"segment.ms":86400000}},` +

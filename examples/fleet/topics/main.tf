@@ -98,13 +98,14 @@ locals {
     name => distinct([for i, key in lists[0] : key if index(lists[0], key) < i && !startswith(key, "<<")])
   }
 
-  # Contrary to YAML, yamldecode lets a merge (<<) override the keys before it.
+  # Contrary to YAML, yamldecode lets a merge (<<) override the keys before it. A merged map can have merges of its
+  # own, so its keys are collected at every depth.
   overridden = {
     for name, entry in local.numbered : replace(name, "/~\\d+$/", "") => flatten([
       for map in concat([entry], try(values(entry), [])) : [
         for merge_key in try(keys(map), []) : setintersection(
           [for key in keys(map) : split("~", key)[0] if try(split("~", key)[1] < split("~", merge_key)[1], false)],
-          [for key in try(keys(map[merge_key]), []) : split("~", key)[0]],
+          flatten(regexall("\"([\\w.]+)~\\d+\":", jsonencode(map[merge_key]))),
         ) if startswith(merge_key, "<<")
       ]
     ])...
