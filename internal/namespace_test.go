@@ -118,3 +118,16 @@ func readFile(t *testing.T, name string) []byte {
 	}
 	return content
 }
+
+// run runs a command in the module's folder and returns its output.
+func run(t *testing.T, name string, args ...string) string {
+	t.Helper()
+
+	cmd := exec.CommandContext(t.Context(), name, args...)
+	cmd.Dir = ".."
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("%s: %v", cmd, err)
+	}
+	return string(out)
+}
