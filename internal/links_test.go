@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 var (
@@ -27,7 +29,7 @@ var (
 // Every link, anchor and picture must work in a clone, and after make registry also in a registry.
 func TestDocs_LinksAndPictures(t *testing.T) {
 	t.Parallel()
-	checkLinks(t, "..")
+	checkLinks(t, testenv.Copy(t, "."))
 }
 
 // clone is a copy of the repository, and where its GNUmakefile says that it is published.

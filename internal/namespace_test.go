@@ -64,13 +64,12 @@ func TestMakeNamespace(t *testing.T) {
 	}
 }
 
-// Runs the commands that prepare a public registry on a copy of the manual and the examples.
+// Runs the commands that prepare a public registry on a copy of the repository.
 func TestMakeRegistry(t *testing.T) {
 	t.Parallel()
 	testenv.RequireTools(t, "make", "bash", "git")
 
-	dir := t.TempDir()
-	run(t, "bash", "-c", `cp -R GNUmakefile LICENSE *.md .ci docs examples templates "$0"`, dir)
+	dir := testenv.Copy(t, ".")
 	run(t, "make", "-C", dir, "namespace", "NAMESPACE=acme")
 	run(t, "make", "-C", dir, "registry")
 	run(t, "make", "-C", dir, "registry") // as make generate does from now on

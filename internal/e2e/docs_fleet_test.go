@@ -22,10 +22,7 @@ import (
 func copyExample(t *testing.T, name string) *tftest.Workspace {
 	t.Helper()
 	w := tftest.NewWorkspace(t, "")
-	w.Dir = t.TempDir()
-	if err := os.CopyFS(w.Dir, os.DirFS(root+"examples/"+name)); err != nil {
-		t.Fatal(err)
-	}
+	w.Dir = testenv.Copy(t, "examples/"+name)
 	return w
 }
 

@@ -5,7 +5,6 @@ package e2e_test
 
 import (
 	"io/fs"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -14,6 +13,8 @@ import (
 
 	"github.com/hashicorp/hcl/v2"
 	"github.com/hashicorp/hcl/v2/hclsyntax"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // Checks the names in all examples, including those that Terraform does not: attributes of objects, import identities
@@ -25,7 +26,7 @@ func TestDocs_NamesMatchSchemas(t *testing.T) {
 		texts[page] = strings.Join(blocksOf(readText(page), "terraform"), "\n")
 	}
 
-	examples := os.DirFS(root + "examples")
+	examples := must(fs.Sub(must(testenv.Repository()), "examples"))
 	if err := fs.WalkDir(examples, ".", func(path string, _ fs.DirEntry, err error) error {
 		if strings.HasSuffix(path, ".tf") || strings.HasSuffix(path, ".hcl") {
 			texts[path] = string(must(fs.ReadFile(examples, path)))

@@ -5,6 +5,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"io/fs"
 	"math/big"
 	"os"
 	"path/filepath"
@@ -15,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
@@ -54,10 +56,13 @@ const (
 // pages returns the paths of all documentation pages and the README.
 func pages() []string { return append(glob("docs/*.md", "docs/*/*.md"), readme) }
 
+// glob returns the paths of the tracked files and folders that match.
 func glob(patterns ...string) []string {
 	var files []string
 	for _, pattern := range patterns {
-		files = append(files, must(filepath.Glob(root+pattern))...)
+		for _, name := range must(fs.Glob(must(testenv.Repository()), pattern)) {
+			files = append(files, root+name)
+		}
 	}
 	return files
 }

@@ -20,7 +20,7 @@ import (
 
 // After an upgrade, the configuration and state of every release must give an empty plan. Each folder in
 // testdata/releases is named by a release's commit, and has its configuration, state, ACLs and schemas. To add a
-// release, copy the newest folder, add the new features to its main.tf, and run
+// release, copy the newest folder, add the new features to its main.tf, add the folder to Git, and run
 //
 //	WRITE_RELEASE=COMMIT go test ./internal/e2e -run 'TestReleases|TestContract'
 //

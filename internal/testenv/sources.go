@@ -5,11 +5,8 @@ package testenv
 
 import (
 	"context"
-	"fmt"
 	"io/fs"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 )
 
@@ -18,12 +15,12 @@ import (
 // Go's test cache only notices the files that a test process reads itself. A test that hands the source to another
 // program, such as the compiler, must therefore call this function.
 func Sources(ctx context.Context) (map[string]string, error) {
-	output, err := exec.CommandContext(ctx, "go", "env", "GOMOD").Output()
+	root, err := moduleRoot(ctx)
 	if err != nil {
-		return nil, fmt.Errorf("finding the module: %w", err)
+		return nil, err
 	}
 
-	module, sources := os.DirFS(filepath.Dir(strings.TrimSpace(string(output)))), map[string]string{}
+	module, sources := os.DirFS(root), map[string]string{}
 	err = fs.WalkDir(module, ".", func(path string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil:

@@ -1,7 +1,7 @@
 // Copyright (c) The terraform-provider-kafkastorage Authors
 // SPDX-License-Identifier: MPL-2.0
 
-// Package testenv decides whether a test runs here, and says why if it does not.
+// Package testenv keeps the machine's files and variables out of the tests, and says why a test cannot run here.
 package testenv
 
 import (

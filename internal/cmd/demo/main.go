@@ -102,10 +102,17 @@ func startCluster() (*kafkatest.Fake, error) {
 	return cluster, err
 }
 
-// copyQuickstart copies the configuration and sets its variables.
+// copyQuickstart copies the configuration and sets its variables. It names each file, because the folder may also have
+// a user's variables and state, which lead to that user's cluster.
 func copyQuickstart(root, dir, bootstrap string) error {
-	if err := os.CopyFS(dir, os.DirFS(filepath.Join(root, "examples", "quickstart"))); err != nil {
-		return err
+	for _, name := range []string{"main.tf", "outputs.tf", "variables.tf"} {
+		content, err := os.ReadFile(filepath.Join(root, "examples", "quickstart", name))
+		if err != nil {
+			return err
+		}
+		if err := os.WriteFile(filepath.Join(dir, name), content, 0o600); err != nil {
+			return err
+		}
 	}
 
 	variables, err := json.Marshal(map[string]any{

@@ -4,19 +4,35 @@
 package main
 
 import (
+	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
+// The clone's owner has used the quickstart on another cluster.
 func TestDemo(t *testing.T) {
 	t.Parallel()
 	testenv.RequireTerraform(t)
 
+	clone, other := testenv.Copy(t, "."), kafkatest.StartFake(t, kafkatest.EventStreamsFake())
+	if err := os.CopyFS(filepath.Join(clone, "examples", "quickstart"), fstest.MapFS{
+		"my.auto.tfvars": {Data: fmt.Appendf(nil, "bootstrap_servers = [%q]", other.Cluster.ListenAddrs()[0])},
+	}); err != nil {
+		t.Fatal(err)
+	}
+
 	var out strings.Builder
-	if err := run(t.Context(), "../../..", &out); err != nil {
+	if err := run(t.Context(), clone, &out); err != nil {
 		t.Fatalf("%v\n%s", err, out.String())
+	}
+	if requests := other.Requests(); len(requests) > 0 {
+		t.Errorf("the other cluster has received %v", requests)
 	}
 
 	rest := out.String()
