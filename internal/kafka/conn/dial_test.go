@@ -57,10 +57,10 @@ func TestConnectError_NamesTheProblem(t *testing.T) {
 		t.Errorf("TLS is off already: %+v", failed)
 	}
 
-	expiry := time.Date(2026, time.December, 23, 0, 0, 0, 0, time.UTC)
+	expiry := time.Date(1969, time.December, 23, 0, 0, 0, 0, time.UTC)
 	d.tls = &tls.Config{Certificates: []tls.Certificate{{Leaf: &x509.Certificate{NotAfter: expiry}}}}
 	rejected := d.connectError("b1:9092", alert("expired certificate"))
-	if !strings.Contains(rejected.Fix, "expired on 23 December 2026") {
+	if !strings.Contains(rejected.Fix, "expired on 23 December 1969") {
 		t.Errorf("%+v", rejected)
 	}
 
