@@ -301,7 +301,13 @@ func TestAccess_ReportsAMissingAuthorizerOnce(t *testing.T) {
 	w.Converge(both)
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeACLs", Code: "SECURITY_DISABLED"})
 	w.ExpectError(both, "Cluster has no authorizer", "authorizer.class.name")
-	w.ExpectError(both+tftest.Access("c", "User:c", `topics = { read = ["x"] }`), "Cluster has no authorizer")
+
+	// A new resource that Terraform plans before the first refresh gets the full error, and the refresh a brief one.
+	w.Write(both + tftest.Access("c", "User:c", `topics = { read = ["x"] }`))
+	got := w.Plan(tftest.Failure)
+	if brief := got.Count("Another error"); brief > 1 || got.Count("Error: Cluster has no authorizer") != 1+brief {
+		t.Errorf("want one full error, and at most one that refers to it:\n%s", got.Text)
+	}
 }
 
 func TestAccess_DefaultDenyEndsTheWarnings(t *testing.T) {

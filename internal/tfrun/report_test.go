@@ -40,3 +40,13 @@ func TestReporter_OneResourceFailsThePlanAndAllAreStopped(t *testing.T) {
 		}
 	}
 }
+
+func TestReporter_PlanDoesNotRepeatAFailedRefresh(t *testing.T) {
+	t.Parallel()
+	found := problem.Errorf("", "No authorizer", "Set one.").Shared()
+	reporter := tfrun.New(providerconfig.Settings{}, tfrun.Terraform{}).Reporter
+	inRefresh, inPlan := reporter.ReportRefresh(found), reporter.ReportPlan("c", []problem.Problem{found}, path.Root)
+	if len(inRefresh) != 1 || len(inPlan) != 0 {
+		t.Errorf("the refresh has %v, and the plan %v", inRefresh, inPlan)
+	}
+}
