@@ -4,7 +4,6 @@
 package e2e_test
 
 import (
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,15 +18,6 @@ import (
 
 // These tests of package accounts need the whole provider in the test process, or its documentation. Those on real
 // brokers are in this package too, to share its clusters.
-
-// The examples take their passwords from variables.
-func init() {
-	for _, name := range []string{"orders_password", "terraform_password", "new_terraform_password"} {
-		if err := os.Setenv("TF_VAR_"+name, "of-an-example"); err != nil {
-			panic(err)
-		}
-	}
-}
 
 func TestAccess_ImportRejectsAnInvalidPermission(t *testing.T) {
 	onNewest(t)

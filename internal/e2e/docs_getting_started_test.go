@@ -132,7 +132,7 @@ func (r *reader) run(commands string) {
 	}
 
 	shell := exec.CommandContext(r.t.Context(), "bash", "-ec", r.exports+commands)
-	shell.Dir, shell.Env = r.dir, append(os.Environ(), "HOME="+r.home, "CHECKPOINT_DISABLE=1")
+	shell.Dir, shell.Env = r.dir, append(os.Environ(), "HOME="+r.home)
 	output, err := shell.CombinedOutput()
 	r.seen = trailing.ReplaceAllString(colors.ReplaceAllString(string(output), ""), "")
 	if code := shell.ProcessState.ExitCode(); code != tftest.Success && code != tftest.Failure {

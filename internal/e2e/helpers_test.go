@@ -26,13 +26,26 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
-func TestMain(m *testing.M) {
+// commonVariables are set for every test.
+var commonVariables = map[string]string{
 	// By default, terraform-plugin-testing also serves the provider in the legacy namespace, which OpenTofu rejects.
-	if err := os.Setenv(resource.EnvTfAccProviderNamespace, "hashicorp"); err != nil {
-		panic(err)
-	}
+	resource.EnvTfAccProviderNamespace: "hashicorp",
 
-	tftest.Main(func() int { return kafkatest.Main(m) })
+	// The examples take their passwords from variables.
+	"TF_VAR_orders_password":        "of-an-example",
+	"TF_VAR_terraform_password":     "of-an-example",
+	"TF_VAR_new_terraform_password": "of-an-example",
+}
+
+func TestMain(m *testing.M) {
+	tftest.Main(func() int {
+		for name, value := range commonVariables {
+			if err := os.Setenv(name, value); err != nil {
+				panic(err)
+			}
+		}
+		return kafkatest.Main(m)
+	})
 }
 
 var tieredFake = kafkatest.TieredFake

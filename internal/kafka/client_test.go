@@ -20,11 +20,13 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
 // A closed client must leave no goroutines behind.
 func TestMain(m *testing.M) {
+	testenv.Isolate()
 	goleak.VerifyTestMain(kafkatest.M{M: m})
 	os.Exit(0)
 }

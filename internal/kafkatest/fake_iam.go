@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -41,11 +40,9 @@ func (f *Fake) RequireIAM(tb testing.TB, lifetime time.Duration) *FakeIAM {
 
 	sts := httptest.NewServer(http.HandlerFunc(iam.assumeRole))
 	tb.Cleanup(sts.Close)
-	missing := filepath.Join(tb.TempDir(), "missing")
 	iam.Environment = map[string]string{
-		"AWS_ENDPOINT_URL_STS": sts.URL, "AWS_EC2_METADATA_DISABLED": "true", "AWS_REGION": "eu-west-1",
-		"AWS_ACCESS_KEY_ID": "AKIDEXAMPLE", "AWS_SECRET_ACCESS_KEY": "example", "AWS_PROFILE": "",
-		"AWS_CONFIG_FILE": missing, "AWS_SHARED_CREDENTIALS_FILE": missing,
+		"AWS_ENDPOINT_URL_STS": sts.URL, "AWS_REGION": "eu-west-1",
+		"AWS_ACCESS_KEY_ID": "AKIDEXAMPLE", "AWS_SECRET_ACCESS_KEY": "example",
 	}
 
 	f.Cluster.ControlKey(int16(kmsg.SASLHandshake), func(request kmsg.Request) (kmsg.Response, error, bool) {

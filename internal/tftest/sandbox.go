@@ -13,7 +13,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
@@ -31,7 +30,7 @@ type Sandbox struct {
 	env []string
 }
 
-// NewSandbox creates the directory; the caller removes Dir. env replaces all Kafka, Terraform and provider variables.
+// NewSandbox creates the directory; the caller removes Dir. env replaces the ambient variables.
 func NewSandbox(env ...string) (*Sandbox, error) {
 	if _, err := exec.LookPath("terraform"); err != nil {
 		return nil, errors.New("terraform is not on PATH; run this through make, which provides it")
@@ -40,9 +39,7 @@ func NewSandbox(env ...string) (*Sandbox, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := &Sandbox{Dir: dir, env: slices.DeleteFunc(os.Environ(), func(setting string) bool {
-		return strings.HasPrefix(setting, "KAFKA") || strings.HasPrefix(setting, "TF_")
-	})}
+	w := &Sandbox{Dir: dir, env: slices.DeleteFunc(os.Environ(), testenv.IsAmbient)}
 	config := filepath.Join(dir, "terraform.tfrc")
 	w.env = append(w.env, "CHECKPOINT_DISABLE=1", "TF_CLI_CONFIG_FILE="+config)
 	w.env = append(w.env, env...)

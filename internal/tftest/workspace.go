@@ -73,7 +73,6 @@ func NewWorkspace(t *testing.T, configuration string) *Workspace {
 		t.Fatal(err)
 	}
 	w.Env["TF_CLI_CONFIG_FILE"] = rc
-	w.Env["CHECKPOINT_DISABLE"] = "1"
 	// As in terraform-plugin-testing: making keys for each provider process takes a third of a command's time.
 	w.Env["TF_DISABLE_PLUGIN_TLS"] = "1"
 	w.Write(configuration)

@@ -101,24 +101,8 @@ func uriEncode(text string) string {
 	return out.String()
 }
 
-// isolateAWS isolates a test from the machine's AWS credentials.
-func isolateAWS(t *testing.T) {
-	t.Helper()
-	for _, name := range []string{
-		"AWS_REGION", "AWS_DEFAULT_REGION", "AWS_PROFILE", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY",
-		"AWS_SESSION_TOKEN", "AWS_ROLE_ARN", "AWS_WEB_IDENTITY_TOKEN_FILE",
-	} {
-		t.Setenv(name, "")
-	}
-
-	t.Setenv("AWS_EC2_METADATA_DISABLED", "true")
-	t.Setenv("AWS_CONFIG_FILE", filepath.Join(t.TempDir(), "config"))
-	t.Setenv("AWS_SHARED_CREDENTIALS_FILE", filepath.Join(t.TempDir(), "credentials"))
-}
-
 // The signature must follow the published algorithm for the current time, region and broker.
 func TestAWSMechanism_UsesSignatureVersion4(t *testing.T) {
-	isolateAWS(t)
 	const accessKey, secret = "AKIDEXAMPLE", "wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY"
 	const session = "session/token+with=signs"
 	const serverless = "boot-a1.c1.kafka-serverless.us-gov-west-1.amazonaws.com:9098"
@@ -176,10 +160,10 @@ func stsServer(t *testing.T, isValid func(url.Values) bool) {
 }
 
 func TestAWSMechanism_SupportsAllCredentialSources(t *testing.T) {
-	isolateAWS(t)
 	const role = "arn:aws:iam::123456789012:role/topics"
 	file := filepath.Join(t.TempDir(), "token")
 	writeFile(t, file, "the-web-identity")
+	t.Setenv("AWS_SHARED_CREDENTIALS_FILE", filepath.Join(t.TempDir(), "credentials"))
 	writeFile(t, os.Getenv("AWS_SHARED_CREDENTIALS_FILE"),
 		"[ops]\naws_access_key_id = AKOPS\naws_secret_access_key = ops-secret\n")
 
