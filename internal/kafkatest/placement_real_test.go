@@ -21,7 +21,7 @@ import (
 // Kafka's own placers run 300 times on each of 2,000 random layouts. A third have no racks, and a third equal ones.
 func TestRealPlacers_StayWithinThePredictedSpread(t *testing.T) {
 	testenv.SkipShort(t)
-	RequireReal(t)
+	testenv.RequireJava(t)
 	for mode, version := range map[string]string{"kraft": realKafkaVersion, "zookeeper": "3.9.2"} {
 		random := rand.New(rand.NewPCG(4, 1))
 		var input strings.Builder

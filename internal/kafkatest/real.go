@@ -88,17 +88,10 @@ type Real struct {
 	configMarkers int        // how often awaitConfigs has run
 }
 
-// RequireReal skips the test if Java or Maven is missing, or fails it if CI=true.
-func RequireReal(tb testing.TB) {
-	tb.Helper()
-	testenv.Require(tb, "a real Kafka needs a JDK 17+ and Maven (Debian: apt-get install default-jdk-headless maven)",
-		"java", "javac", "mvn")
-}
-
 // StartReal starts a cluster for one test.
 func StartReal(tb testing.TB, opts RealOptions) *Real {
 	tb.Helper()
-	RequireReal(tb)
+	testenv.RequireJava(tb)
 	r, err := NewReal(opts)
 	if err != nil {
 		tb.Fatalf("kafkatest: %v", err)
@@ -195,7 +188,7 @@ var shared struct {
 // [Real.Reset]). The package's TestMain must stop it with [M].
 func SharedReal(tb testing.TB, opts RealOptions) *Real {
 	tb.Helper()
-	RequireReal(tb)
+	testenv.RequireJava(tb)
 	key := fmt.Sprintf("%+v", opts)
 	shared.Lock()
 	if shared.starts == nil {

@@ -17,6 +17,8 @@ import (
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // Separate is a real cluster with one process per node, so that nodes can be restarted individually. It has no policy.
@@ -38,7 +40,7 @@ type SeparateNode struct {
 // StartSeparate starts a [Separate] cluster for one test.
 func StartSeparate(tb testing.TB, opts RealOptions) *Separate {
 	tb.Helper()
-	RequireReal(tb)
+	testenv.RequireJava(tb)
 	classPath, err := installKafka(opts)
 	if err != nil {
 		tb.Fatalf("kafkatest: %v", err)

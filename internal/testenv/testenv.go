@@ -21,27 +21,43 @@ func SkipShort(tb testing.TB) {
 // Require skips a test unless all programs are on PATH. With CI=true, the test fails instead.
 func Require(tb testing.TB, howToInstall string, programs ...string) {
 	tb.Helper()
-	stop := tb.Skipf
-	if os.Getenv("CI") == "true" {
-		stop = tb.Fatalf
-	}
-
 	for _, program := range programs {
 		if _, err := exec.LookPath(program); err != nil {
-			stop("%s is not on PATH: %s", program, howToInstall)
+			stop(tb, program+" is not on PATH", howToInstall)
 		}
 	}
 }
 
-// RequireTerraform is [Require] for the Terraform CLI.
+// RequireTerraform is [Require] for a supported version of the Terraform CLI.
 func RequireTerraform(tb testing.TB) {
 	tb.Helper()
-	Require(tb, "install it from https://developer.hashicorp.com/terraform/install, or let make test get it",
-		"terraform")
+	if _, err := TerraformVersion(); err != nil {
+		stop(tb, err.Error(),
+			"install Terraform from https://developer.hashicorp.com/terraform/install, or let make test get it")
+	}
+}
+
+// RequireJava is [Require] for a working JDK and Maven.
+func RequireJava(tb testing.TB) {
+	tb.Helper()
+	const howToInstall = "a real Kafka needs JDK 17 or later and Maven " +
+		"(Debian: apt-get install default-jdk-headless maven)"
+	Require(tb, howToInstall, "java", "javac", "mvn")
+	if err := checkJDKOnce(); err != nil {
+		stop(tb, err.Error(), howToInstall)
+	}
 }
 
 // RequireTools is [Require] for programs that come with the operating system.
 func RequireTools(tb testing.TB, programs ...string) {
 	tb.Helper()
 	Require(tb, "install it with your system's package manager", programs...)
+}
+
+func stop(tb testing.TB, reason, howToInstall string) {
+	tb.Helper()
+	if os.Getenv("CI") == "true" {
+		tb.Fatalf("%s: %s", reason, howToInstall)
+	}
+	tb.Skipf("%s: %s", reason, howToInstall)
 }

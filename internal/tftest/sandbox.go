@@ -32,8 +32,8 @@ type Sandbox struct {
 
 // NewSandbox creates the directory; the caller removes Dir. env replaces the ambient variables.
 func NewSandbox(env ...string) (*Sandbox, error) {
-	if _, err := exec.LookPath("terraform"); err != nil {
-		return nil, errors.New("terraform is not on PATH; run this through make, which provides it")
+	if _, err := testenv.TerraformVersion(); err != nil {
+		return nil, fmt.Errorf("%w; run this through make, which provides Terraform", err)
 	}
 	dir, err := os.MkdirTemp("", "kafkastorage-")
 	if err != nil {

@@ -4,11 +4,8 @@
 package tftest
 
 import (
-	"encoding/json"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"sync"
 	"testing"
 
 	"github.com/hashicorp/go-version"
@@ -16,28 +13,11 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
-var cliVersion = sync.OnceValues(func() (*version.Version, error) {
-	command := exec.Command("terraform", "version", "-json")
-	command.Env = append(os.Environ(), "CHECKPOINT_DISABLE=1", "TF_CLI_CONFIG_FILE="+os.DevNull)
-	output, err := command.Output()
-	if err != nil {
-		return nil, err
-	}
-
-	var reported struct {
-		Version string `json:"terraform_version"`
-	}
-	if err := json.Unmarshal(output, &reported); err != nil {
-		return nil, err
-	}
-	return version.NewVersion(reported.Version)
-})
-
 // SkipBelow skips a test that needs a newer Terraform or OpenTofu than the one on PATH. CI accepts such a skip.
 func SkipBelow(t *testing.T, minimum string) {
 	t.Helper()
 	testenv.RequireTerraform(t)
-	current, err := cliVersion()
+	current, err := testenv.TerraformVersion()
 	if err != nil {
 		t.Fatalf("terraform version: %v", err)
 	}
