@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
@@ -27,7 +28,7 @@ type advice struct {
 var adviceRules = []func(*check) *advice{
 	adviseLateDeletion, adviseIgnoredRetention, adviseIgnoredTierSetting, adviseManySegments, adviseLargeMessages,
 	adviseFullIndex, adviseNoLocalSavings, adviseShortLocalRetention, adviseInheritedInfiniteRetention,
-	adviseInheritedSizeLimit, adviseEmptyPolicy,
+	adviseInheritedSizeLimit, adviseEarlyDeletion, adviseEmptyPolicy,
 }
 
 // advise reports the effects that this change causes or worsens, unless the service forbids the setting that would
@@ -278,6 +279,38 @@ func adviseInheritedSizeLimit(c *check) *advice {
 		involved: keys{RetentionMs, RetentionBytes, CleanupPolicy},
 		text: fmt.Sprintf("has no time-based retention, but Kafka deletes its oldest records beyond %s. Set "+
 			"retention.bytes on the topic to what each partition should keep.", c.describe(RetentionBytes)),
+	}
+}
+
+// adviseEarlyDeletion reports a size limit that the user did not choose, and that ends less than halfway through the
+// retention that the user did choose.
+func adviseEarlyDeletion(c *check) *advice {
+	policy, _ := c.policy()
+	ms, bytes, ok := c.numbers(RetentionMs, RetentionBytes)
+	choosesTime := c.Overridden[RetentionMs] && ms > 0 && ms < math.MaxInt64
+	inheritsLimit := !c.Overridden[RetentionBytes] && bytes > 0
+	if !ok || !policy.Delete || policy.Compact || !choosesTime || !inheritsLimit || c.Unknown[Partitions] {
+		return nil
+	}
+
+	needed := saturating.MulDiv(c.Load.BytesPerSecond, ms, units.SecondMs)
+	if needed/2 <= bytes {
+		return nil
+	}
+
+	const gib = 1 << 30
+	var whole string
+	if rounded := saturating.Add(needed, gib-1) / gib * gib; c.accepts(RetentionBytes, rounded) {
+		whole = " For the whole retention, that is " + formatValue(RetentionBytes, rounded) + "."
+	}
+	return &advice{
+		title:    "Inherited retention.bytes shortens the retention",
+		involved: keys{RetentionBytes, RetentionMs, CleanupPolicy, Throughput},
+		extent:   float64(needed) / float64(bytes),
+		text: fmt.Sprintf("has %s, but at this throughput, %s can delete records after %s. Set retention.bytes on the "+
+			"topic to what each partition should keep.%s",
+			c.describe(RetentionMs), c.describe(RetentionBytes),
+			formatDuration(saturating.MulDiv(bytes, units.SecondMs, c.Load.BytesPerSecond)), whole),
 	}
 }
 

@@ -65,6 +65,8 @@ func parseChange(text string) topicconfig.Change {
 	return c
 }
 
+const weekInOneGiB = "retention.ms=604800000 retention.bytes=1073741824 inherited=retention.bytes "
+
 // cluster builds a cluster with tiered storage from a string such as "msk 4.1" or "3.9 zk".
 func cluster(text string) topicconfig.Capabilities {
 	version, zooKeeper := strings.CutSuffix(text, " zk")
@@ -102,6 +104,18 @@ var ruleCases = []struct {
 		{
 			"", "retention.ms=-1 retention.bytes=4194304 inherited=retention.bytes",
 			"retention.ms=-1 retention.bytes=4194304",
+		},
+	}},
+	{"Inherited retention.bytes shortens the retention", []boundary{
+		// 2 GiB in seven days are 3,550.7 bytes per second.
+		{"", weekInOneGiB + "rate=3551", weekInOneGiB + "rate=3550"},
+		{"", weekInOneGiB + "rate=9999", weekInOneGiB + "rate=9999 inherited=retention.ms"},
+		{"", weekInOneGiB + "rate=9999", weekInOneGiB + "rate=9999 unknown=partitions"},
+		{"", weekInOneGiB + "rate=9999", weekInOneGiB + "rate=9999 unknown=retention.bytes"},
+		{"", weekInOneGiB + "rate=9999", weekInOneGiB + "rate=9999 cleanup.policy=compact,delete"},
+		{
+			"", weekInOneGiB + "rate=9998 -> " + weekInOneGiB + "rate=9999",
+			weekInOneGiB + "rate=9999 -> " + weekInOneGiB + "rate=9998",
 		},
 	}},
 	{"Tiered topic has an empty cleanup.policy", []boundary{
