@@ -149,3 +149,49 @@ func TestCreate_FindsItsTopicAfterAThrottledRetry(t *testing.T) {
 		}
 	})
 }
+
+// throttleInFlight throttles the first creation, when the others are already on their way. Each then occupies the
+// connection for six seconds, so most outlast the request timeout.
+func throttleInFlight(t *testing.T, fake *kafkatest.Fake) {
+	t.Helper()
+	fake.Throttle(time.Second)
+	fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", How: kafkatest.Stall, By: 6 * time.Second})
+}
+
+func TestCreate_IsRepeatedAfterATimeoutBehindThrottledRequests(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		client := opened(t, fake, conn.DefaultRequestTimeout)
+		throttleInFlight(t, fake)
+
+		together(20, func(name string) {
+			topic, err := client.Topics.Create(deadline(t, 5*time.Minute), asked(name))
+			if err != nil && !errors.Is(err, kafka.ErrCreatorUnknown) || topic.ID == "" || !fake.Has(name) {
+				t.Errorf("%s has the ID %q: %v", name, topic.ID, err)
+			}
+		})
+	})
+}
+
+// A throttled creation has the turn until after the deletion's timeout. The broker may still execute the deletion.
+func TestDelete_ReportsItsTimeoutIfItNeverGetsATurn(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "old", 1, nil)
+		client := opened(t, fake, conn.DefaultRequestTimeout)
+		fake.Throttle(2 * time.Minute)
+		fake.Disturb(t, kafkatest.Disturbance{Request: "CreateTopics", How: kafkatest.Stall, By: time.Second})
+		fake.Disturb(t, kafkatest.Disturbance{Request: "DeleteTopics", How: kafkatest.Ignore})
+
+		var creation sync.WaitGroup
+		creation.Go(func() { _, _ = client.Topics.Create(deadline(t, 5*time.Minute), asked("new")) })
+		defer creation.Wait()
+		synctest.Wait()
+
+		err := client.Topics.Delete(deadline(t, time.Minute), "old", "")
+		var unanswered *conn.UnreachableError
+		if !errors.As(err, &unanswered) || kafka.IsThrottled(err) {
+			t.Errorf("the error does not say that a request is unanswered: %v", err)
+		}
+	})
+}

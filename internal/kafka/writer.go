@@ -4,6 +4,7 @@
 package kafka
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync/atomic"
@@ -40,6 +41,7 @@ func (w *writer) write(ctx context.Context, factor int64, send func(context.Cont
 	turn := w.conn.NewTurn()
 	defer turn.End()
 
+	var unanswered error // of a request that timed out, and that the broker may still execute
 	deadline := time.Now().Add(w.conn.RequestTimeout())
 	return w.conn.Retry(ctx, func() error {
 		if ctx.Err() != nil {
@@ -47,14 +49,23 @@ func (w *writer) write(ctx context.Context, factor int64, send func(context.Cont
 		}
 
 		queued := time.Now()
-		if !turn.Await(ctx) {
-			return conn.Retriable(kerr.ThrottlingQuotaExceeded)
+		turn.Await(ctx)
+		w.conn.AwaitEndOfThrottling(ctx)
+		if ctx.Err() != nil {
+			return conn.Retriable(cmp.Or[error](unanswered, kerr.ThrottlingQuotaExceeded))
 		}
 		deadline = deadline.Add(time.Since(queued))
 
+		sent := time.Now()
 		err := send(context.WithoutCancel(ctx))
+		wasBehindThrottled := !turn.IsHeld() && w.conn.WasThrottledSince(sent)
+
 		var response *Error
 		switch {
+		case errors.Is(err, context.DeadlineExceeded) && wasBehindThrottled: // it is repeated in its turn
+			unanswered = err
+			deadline = time.Now().Add(w.conn.RequestTimeout())
+			return conn.Retriable(err)
 		case !errors.As(err, &response):
 			return err
 		case IsThrottled(err), isCreatingOthers(err): // it keeps its turn, or the next write would use up the quota

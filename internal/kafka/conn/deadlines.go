@@ -25,6 +25,19 @@ func (t *throttles) OnBrokerThrottle(_ kgo.BrokerMetadata, interval time.Duratio
 	}
 }
 
+// WasThrottledSince reports whether a broker's pause has lasted beyond the given time.
+func (c *Connection) WasThrottledSince(since time.Time) bool {
+	return c.throttles.until.Load() > since.UnixMilli()
+}
+
+// AwaitEndOfThrottling blocks until the current pause or ctx ends.
+func (c *Connection) AwaitEndOfThrottling(ctx context.Context) {
+	select {
+	case <-time.After(time.Until(time.UnixMilli(c.throttles.until.Load()))):
+	case <-ctx.Done():
+	}
+}
+
 // Turn is the right of one write to be sent. Once a broker has throttled, only one write has it at a time: the broker
 // pauses the connection again after each throttled request, so those behind it would outlast their deadlines, and still
 // be executed.
@@ -36,22 +49,21 @@ type Turn struct {
 // NewTurn returns a turn that has not begun. The caller must end it.
 func (c *Connection) NewTurn() *Turn { return &Turn{throttles: &c.throttles} }
 
-// Await blocks until the write has its turn and throttling has ended. It returns false if ctx has ended by then.
-func (t *Turn) Await(ctx context.Context) bool {
-	if !t.isHeld && t.throttles.until.Load() != 0 {
-		select {
-		case t.throttles.turn <- struct{}{}:
-			t.isHeld = true
-		case <-ctx.Done():
-		}
+// Await blocks until the write has its turn or ctx ends. Until a broker has throttled, no write needs a turn.
+func (t *Turn) Await(ctx context.Context) {
+	if t.isHeld || t.throttles.until.Load() == 0 {
+		return
 	}
 
 	select {
-	case <-time.After(time.Until(time.UnixMilli(t.throttles.until.Load()))):
+	case t.throttles.turn <- struct{}{}:
+		t.isHeld = true
 	case <-ctx.Done():
 	}
-	return ctx.Err() == nil
 }
+
+// IsHeld reports whether the write has its turn.
+func (t *Turn) IsHeld() bool { return t.isHeld }
 
 // End lets the next write have its turn. It does nothing if this one does not have it.
 func (t *Turn) End() {
