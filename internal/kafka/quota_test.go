@@ -96,7 +96,7 @@ func TestWrites_GiveUpTheirTurnForOtherRetries(t *testing.T) {
 		})
 		synctest.Wait()
 
-		if err := client.Topics.Change(deadline(t, 10*time.Second), "first", set("retention.ms", "1")); err != nil {
+		if err := client.Topics.Delete(deadline(t, 10*time.Second), "first", ""); err != nil {
 			t.Error(err)
 		}
 		creations.Wait()
@@ -192,6 +192,25 @@ func TestDelete_ReportsItsTimeoutIfItNeverGetsATurn(t *testing.T) {
 		var unanswered *conn.UnreachableError
 		if !errors.As(err, &unanswered) || kafka.IsThrottled(err) {
 			t.Errorf("the error does not say that a request is unanswered: %v", err)
+		}
+	})
+}
+
+// Ten creations take their turns for a minute.
+func TestChange_TakesNoTurn(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		client := throttled(t, fake)
+
+		var creations sync.WaitGroup
+		creations.Go(func() {
+			together(10, func(name string) { _, _ = client.Topics.Create(deadline(t, 5*time.Minute), asked(name)) })
+		})
+		defer creations.Wait()
+		synctest.Wait()
+
+		if err := client.Topics.Change(deadline(t, 30*time.Second), "first", set("retention.ms", "1")); err != nil {
+			t.Error(err)
 		}
 	})
 }

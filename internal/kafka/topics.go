@@ -126,7 +126,7 @@ func (t *Topics) awaitPartitions(ctx context.Context, name string, partitions in
 // stores different values, and an [*UnverifiedError] if they cannot be read. Brokers lag slightly behind the
 // controller, so old values are polled for up to the request timeout.
 func (t *Topics) Change(ctx context.Context, name string, change topicconfig.Alteration) error {
-	err := t.writer.write(ctx, 1, func(ctx context.Context) error {
+	err := t.writer.writeWith(ctx, skipsQueue, 1, func(ctx context.Context) error {
 		return t.conn.sendChange(ctx, name, change, false)
 	})
 	if err != nil {

@@ -33,10 +33,24 @@ func newWriter(c *connection, cluster *ClusterReader) *writer {
 	return w
 }
 
+// queueing says whether a write waits for its turn once a broker has throttled.
+type queueing int
+
+const (
+	takesTurn queueing = iota
+	// skipsQueue only suits a write that the controller mutation quota does not count.
+	skipsQueue
+)
+
 // write calls send and retries retriable errors for up to the request timeout, not counting the wait for its turn.
 // Throttling (KIP-599) is a sign of a healthy cluster, so it is retried until ctx ends. A request in flight is never
 // canceled, because its result must not be lost. factor is the number of brokers that the write requires.
 func (w *writer) write(ctx context.Context, factor int64, send func(context.Context) error) error {
+	return w.writeWith(ctx, takesTurn, factor, send)
+}
+
+// writeWith is like [writer.write], but lets the caller choose the queueing.
+func (w *writer) writeWith(ctx context.Context, mode queueing, factor int64, send func(context.Context) error) error {
 	w.wrote.Store(true)
 	turn := w.conn.NewTurn()
 	defer turn.End()
@@ -49,7 +63,9 @@ func (w *writer) write(ctx context.Context, factor int64, send func(context.Cont
 		}
 
 		queued := time.Now()
-		turn.Await(ctx)
+		if mode == takesTurn {
+			turn.Await(ctx)
+		}
 		w.conn.AwaitEndOfThrottling(ctx)
 		if ctx.Err() != nil {
 			return conn.Retriable(cmp.Or[error](unanswered, kerr.ThrottlingQuotaExceeded))
@@ -63,7 +79,7 @@ func (w *writer) write(ctx context.Context, factor int64, send func(context.Cont
 		var response *Error
 		switch {
 		case errors.Is(err, context.DeadlineExceeded) && wasBehindThrottled: // it is repeated in its turn
-			unanswered = err
+			mode, unanswered = takesTurn, err
 			deadline = time.Now().Add(w.conn.RequestTimeout())
 			return conn.Retriable(err)
 		case !errors.As(err, &response):
