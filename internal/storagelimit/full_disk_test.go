@@ -35,6 +35,9 @@ func TestCheckFullDisk_NamesADiskThatMayGetNewPartitions(t *testing.T) {
 	cordoned := oneFullDisk(880).edit(func(f *fixture) { f.Disks.Dirs[3].Cordoned = true })
 	withOld := func() *fixture { return oneFullDisk(880).placed("old", topic(1, 1, day, unlimited), mib, 0) }
 
+	// Broker 0 has received 300 MiB in two days, which makes 900 MiB in six.
+	filling := newFixture(5, 1000*mib).with("hot", topic(1, 1, 6*day, unlimited), 300*mib, 2*day)
+
 	for name, test := range map[string]struct {
 		cluster *fixture
 		change  storagelimit.Proposal
@@ -43,6 +46,7 @@ func TestCheckFullDisk_NamesADiskThatMayGetNewPartitions(t *testing.T) {
 		"a new topic":                    {oneFullDisk(880), added(3, 1), "broker 3, which is expected to be 89% full"},
 		"more partitions":                {withOld(), change("old", topic(2, 1, day, unlimited), 10), "broker 3"},
 		"the fullest of two":             {oneFullDisk(900).resize(1, 1000*mib, 860*mib), added(3, 1), "broker 3"},
+		"a disk that is still filling":   {filling, added(3, 1), "broker 0"},
 		"a disk within its limit":        {oneFullDisk(840), added(3, 1), ""},
 		"a replica on every broker":      {oneFullDisk(880), added(1, 5), ""},
 		"a cordoned disk":                {cordoned, added(3, 1), ""},
