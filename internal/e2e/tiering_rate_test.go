@@ -5,6 +5,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"testing"
@@ -59,6 +60,10 @@ func TestTieredStorage_CountsWithTheRateOfAnUnchangedTopic(t *testing.T) {
 			w.Write(topicWithRate("1000") + edited)
 			w.Plan(tftest.Changes, "-out=saved")
 			w.ExpectSavedPlanToApply().Omits(t, "Warning")
+
+			if left := must(fs.Glob(os.DirFS(w.Dir), ".terraform/kafkastorage-*/*")); len(left) > 0 {
+				t.Errorf("the apply has left the markers %v", left)
+			}
 		})
 	}
 }
@@ -157,6 +162,52 @@ func TestTieredStorage_ApplyKnowsTheRateAfterAPlanWithoutCluster(t *testing.T) {
 			}
 		})
 	}
+}
+
+// A plan without a cluster only knows the old topic ID. 3 MB/s are 1.4 TiB in six days.
+func TestTieredStorage_ApplyKnowsTheRateOfARecreatedTopic(t *testing.T) {
+	t.Parallel()
+	fake := pairCluster(t, 100, false)
+	w := limitedWorkspace(t, fake, "kafka", `enforcement = "off"`)
+	w.ApplyConfig(topicWithRate("3000000") + tiered(reference, oneDayLocally))
+
+	settings := fake.Overrides("t")
+	if err := fake.Cluster.DeleteTopic("t"); err != nil {
+		t.Fatal(err)
+	}
+	fake.CreateTopic(t, "t", 3, settings)
+
+	w.Header = providerBlock(fake.Bootstrap(), "client_id = \"ci-${timestamp()}\"\n  storage_quota {}")
+	w.Write(topicWithRate("3000000") + tiered(reference, "local_retention_ms = 518400000"))
+	w.Plan(tftest.Changes, "-out=saved")
+
+	w.Apply(tftest.Failure, "saved").Contains(t, "Error: "+titleLimit)
+	expectOverrides(t, fake, "t", settings)
+}
+
+// The clusters have the same ID. The topic without a rate is planned first, so the other's markers are newer.
+func TestTieredStorage_TakesNoRateFromACloneOfItsCluster(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	busy, quiet := pairCluster(t, 100, false), pairCluster(t, 100, false)
+	configuration := func(argument, locally string) string {
+		return providerBlock(busy.Bootstrap(), "alias = \"busy\"\nadopt_existing = true\n"+argument) +
+			providerBlock(quiet.Bootstrap(), "storage_quota {}\nadopt_existing = true\n"+argument) +
+			topicWithRate("null") + tiered(reference, locally) +
+			topicAt("busy", "t", 3, "provider = kafkastorage.busy\nthroughput_bytes_per_second = 3000000") +
+			fmt.Sprintf(`
+resource "kafkastorage_topic_tiered_storage" "busy" {
+  provider   = kafkastorage.busy
+  topic      = kafkastorage_topic.busy.name
+  depends_on = [%s]
+  %s
+}`, tieredT, locally)
+	}
+
+	w := tftest.NewWorkspace(t, "")
+	w.ApplyConfig(configuration("", oneDayLocally))
+	w.ApplyConfig(configuration(`client_id = "ci-${timestamp()}"`, "local_retention_ms = 518400000"))
+	expectOverrides(t, quiet, "t", map[string]string{enableKey: "true", localKey: "518400000"})
 }
 
 // Another topic leaves about 15 GiB of the budget. At its declared rate, the topic already counts with more than the

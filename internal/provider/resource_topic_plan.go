@@ -235,7 +235,7 @@ func (p *topicPlanner) planWithoutCluster(ctx context.Context) {
 		if p.state == nil {
 			both.topic = &plan.Change{After: p.config.topic()}
 		} else {
-			both.priorID = cmp.Or(p.state.TopicID.ValueString(), p.state.clusterID)
+			both.priorIDs = topicIDs{topic: p.state.TopicID.ValueString(), cluster: p.state.clusterID}
 		}
 	})
 	if both.hasTieredResource { // it was planned first, and has not seen the rate

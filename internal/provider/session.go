@@ -65,8 +65,8 @@ type planned struct {
 	isDeleted bool
 	// declaredRate is throughput_bytes_per_second, or 0. It is nil until the topic resource is planned.
 	declaredRate *int64
-	// priorID is the topic ID in the state, or else the cluster ID. It is only set if the plan has no cluster.
-	priorID string
+	// priorIDs are those in the state. They are only set if the plan has no cluster.
+	priorIDs topicIDs
 
 	tieredKey         string // a setting of the tiered storage resource that the topic's config lists, or ""
 	hasTieredResource bool
