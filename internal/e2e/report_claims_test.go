@@ -271,3 +271,20 @@ output "lines" { value = [for d in data.kafkastorage_reserved_storage.all : spli
 		"check the plan for deletions")
 	got.Omits(t, deniesLoss, "is planned", `\u00a0`)
 }
+
+// A compacted topic has no worst case, but the others can already exceed the disk.
+func TestReport_ShowsTheKnownPartOfAWorstCaseAboveTheDisk(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1000 << 30})
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), onDisks))
+	file := reportTo(w)
+
+	// With its active segment, each topic can put 100 GiB on each disk.
+	const limited = `config = { "retention.bytes" = 99 * pow(2, 30) }` + "\nreplication_factor = 3\ncount = "
+	for count, want := range map[string]string{"30": "| at least 30", "3": "| unknown |"} {
+		w.Write(configured(`"cleanup.policy" = "compact"`) + topicAt("u", "u${count.index}", 1, limited+count))
+		w.Plan(tftest.Changes)
+		file.take().Contains(t, want)
+	}
+}

@@ -84,6 +84,9 @@ func (p Plan) fillRow(fill storagelimit.Fill) string {
 	worst, limit := cell(fill.WorstCase), "none"
 	if slices.ContainsFunc(p.Topics, Topic.isStorageUnchecked) {
 		worst = "unknown"
+		if fill.WorstCase > fill.Size {
+			worst = "at least " + cell(fill.WorstCase)
+		}
 	}
 	if p.Storage.IsChecked {
 		limit = limitPercent(fill)
