@@ -34,6 +34,13 @@ func clientTLS(certificate, key string) string {
 	)
 }
 
+// anyHost returns a tls block that verifies no host name.
+func anyHost(arguments ...string) string {
+	return "tls {\n verify_hostname = false\n" + strings.Join(arguments, "\n") + "\n}\n"
+}
+
+const ownCA, otherName = `ca_pem = "ca.pem"`, `server_name = "b.invalid"`
+
 // Every method can create a topic, and no secret appears in Terraform's trace log, output or state. MSK IAM is tested
 // in internal/kafka.
 func TestRealConnection_AllAuthenticationMethods(t *testing.T) {
@@ -52,6 +59,15 @@ func TestRealConnection_AllAuthenticationMethods(t *testing.T) {
 		{"TLS, authority as a file", kafkatest.ListenerTLS, trusted, ""},
 		{"TLS, authority as content", kafkatest.ListenerTLS, `tls { ca_pem = file("ca.pem") }`, ""},
 		{"TLS, any certificate", kafkatest.ListenerExpired, "tls { insecure_skip_verify = true }", ""},
+		{"any host, only a common name", kafkatest.ListenerCommonName, anyHost(ownCA), ""},
+		{"any host, another name", kafkatest.ListenerTLS, anyHost(ownCA, otherName), ""},
+		{"any host, an intermediate CA", kafkatest.ListenerIntermediate, anyHost(ownCA), ""},
+		{"any host, any certificate", kafkatest.ListenerExpired, anyHost("insecure_skip_verify = true"), ""},
+		{"any host in the environment", kafkatest.ListenerCommonName, trusted, "KAFKASTORAGE_TLS_VERIFY_HOSTNAME=false"},
+		{
+			"any host, client certificate", kafkatest.ListenerMutual,
+			anyHost(ownCA, otherName, `certificate_pem = "client.pem"`, `private_key_pem = "client.key"`), "",
+		},
 		{"client certificate", kafkatest.ListenerMutual, clientTLS(`file("client.pem")`, `file("client.key")`), ""},
 		{
 			"client certificate in the environment", kafkatest.ListenerMutual, "",
@@ -132,15 +148,17 @@ func TestRealConnection_OneErrorNamesTheSetting(t *testing.T) {
 	c := freshSecure(t)
 	tokens := kafkatest.StartTokenServer(t, c.Signer, clientSecret)
 	const unknownAuthority = "Broker certificate is signed by an unknown authority"
+	const wrongHost = "Broker certificate does not match the host name"
 	for _, test := range []struct{ listener, blocks, title, setting string }{
 		{kafkatest.ListenerTLS, noTLS, "Kafka listener requires TLS", "tls.enabled"},
 		{"", "", "Kafka closed the connection", "tls.enabled"},
 		{kafkatest.ListenerTLS, "", unknownAuthority, "tls.ca_pem"},
 		{kafkatest.ListenerTLS, `tls { ca_pem = "stranger.pem" }`, unknownAuthority, "tls.ca_pem"},
-		{
-			kafkatest.ListenerTLS, "tls {\n ca_pem = \"ca.pem\"\n server_name = \"b.invalid\"\n}",
-			"Broker certificate does not match the host name", "tls.server_name",
-		},
+		{kafkatest.ListenerTLS, "tls {\n" + ownCA + "\n" + otherName + "\n}", wrongHost, "tls.server_name"},
+		{kafkatest.ListenerCommonName, trusted, wrongHost, "tls.server_name"},
+		{kafkatest.ListenerIntermediate, trusted, wrongHost, "tls.server_name"},
+		{kafkatest.ListenerIntermediate, anyHost(`ca_pem = "stranger.pem"`), unknownAuthority, "tls.ca_pem"},
+		{kafkatest.ListenerExpired, anyHost(ownCA), "Broker certificate is invalid", ""},
 		{kafkatest.ListenerExpired, trusted, "Broker certificate is invalid", ""},
 		{kafkatest.ListenerMutual, trusted, "Kafka listener rejected the client certificate", "tls.certificate_pem"},
 		{

@@ -40,3 +40,11 @@ func TestConnectionSettings_FromTheEnvironment(t *testing.T) {
 	w.Env["KAFKA_ENABLE_TLS"] = "false"
 	w.Plan(tftest.Changes)
 }
+
+func TestProvider_OnlyIgnoresTheHostNameWithItsOwnCA(t *testing.T) {
+	t.Parallel()
+	w := tftest.WithProvider(t, "provider \"kafkastorage\" {\n  tls { verify_hostname = false }\n}\n")
+	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"] = closedPort(t)
+
+	w.ExpectError(topic("a", 1, "")+topic("b", 1, ""), "", "verify_hostname can only be false with ca_pem")
+}

@@ -45,7 +45,10 @@ type CertificateOptions struct {
 }
 
 // NewAuthority creates a self-signed CA.
-func NewAuthority(name string) (*Authority, error) {
+func NewAuthority(name string) (*Authority, error) { return newAuthority(name, nil) }
+
+// newAuthority creates an intermediate CA, or a self-signed one if parent is nil.
+func newAuthority(name string, parent *Authority) (*Authority, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
@@ -53,7 +56,11 @@ func NewAuthority(name string) (*Authority, error) {
 
 	template := certificateTemplate(name)
 	template.IsCA, template.BasicConstraintsValid, template.KeyUsage = true, true, x509.KeyUsageCertSign
-	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
+	if parent == nil {
+		parent = &Authority{certificate: template, key: key}
+	}
+
+	der, err := x509.CreateCertificate(rand.Reader, template, parent.certificate, key.Public(), parent.key)
 	if err != nil {
 		return nil, err
 	}

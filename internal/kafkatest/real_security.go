@@ -29,10 +29,14 @@ const (
 	ListenerSASL    = "LOGIN"    // without TLS: PLAIN, both SCRAM, OAUTHBEARER
 	ListenerSASLTLS = "LOGINTLS" // the same with TLS
 	ListenerPrivate = "PRIVATE"  // TLS with PLAIN or SCRAM, advertised as [PrivateHost]
+
+	ListenerCommonName   = "COMMONNAME"   // has a certificate without subject alternative names
+	ListenerIntermediate = "INTERMEDIATE" // has a certificate for another host, from an intermediate CA
 )
 
 var securityListeners = []string{
 	ListenerTLS, ListenerMutual, ListenerExpired, ListenerSASL, ListenerSASLTLS, ListenerPrivate,
+	ListenerCommonName, ListenerIntermediate,
 }
 
 // The users of a secure cluster. Root is a super user; the others have only the permissions that a test grants.
@@ -125,15 +129,17 @@ func (s *RealSecurity) addKeys(properties map[string]string, dir string) error {
 		return err
 	}
 
+	stores, err := keyStores(authority)
+	if err != nil {
+		return err
+	}
+
 	files := map[string]string{"ca.pem": authority.PEM, "keys.json": signer.keySet()}
-	for _, name := range []string{"server.pem", "expired.pem"} {
-		certificate, err := authority.Issue(CertificateOptions{
-			Name: "broker", Hosts: []string{"localhost", "127.0.0.1", PrivateHost}, Expired: name == "expired.pem",
-		})
-		if err != nil {
-			return err
-		}
-		files[name] = certificate.Key + certificate.PEM // the order in which Kafka reads them (KIP-651)
+	for listener, store := range stores {
+		prefix, name := "listener.name."+strings.ToLower(listener)+".", listener+".pem"
+		files[name] = store
+		properties[prefix+"ssl.keystore.type"] = "PEM"
+		properties[prefix+"ssl.keystore.location"] = filepath.Join(dir, name)
 	}
 
 	for name, content := range files {
@@ -144,19 +150,45 @@ func (s *RealSecurity) addKeys(properties map[string]string, dir string) error {
 
 	s.Authority, s.Signer = authority, signer
 	maps.Copy(properties, map[string]string{
-		"ssl.keystore.type":                           "PEM",
-		"ssl.keystore.location":                       filepath.Join(dir, "server.pem"),
-		"ssl.truststore.type":                         "PEM",
-		"ssl.truststore.location":                     filepath.Join(dir, "ca.pem"),
-		"listener.name.mutual.ssl.client.auth":        "required",
-		"listener.name.expired.ssl.keystore.type":     "PEM",
-		"listener.name.expired.ssl.keystore.location": filepath.Join(dir, "expired.pem"),
-		"sasl.oauthbearer.jwks.endpoint.url":          "file://" + filepath.Join(dir, "keys.json"),
-		"sasl.oauthbearer.expected.audience":          "kafka",
-		"sasl.oauthbearer.expected.issuer":            "test",
+		"ssl.keystore.type":                    "PEM",
+		"ssl.keystore.location":                filepath.Join(dir, ListenerTLS+".pem"),
+		"ssl.truststore.type":                  "PEM",
+		"ssl.truststore.location":              filepath.Join(dir, "ca.pem"),
+		"listener.name.mutual.ssl.client.auth": "required",
+		"sasl.oauthbearer.jwks.endpoint.url":   "file://" + filepath.Join(dir, "keys.json"),
+		"sasl.oauthbearer.expected.audience":   "kafka",
+		"sasl.oauthbearer.expected.issuer":     "test",
 	})
 
 	return nil
+}
+
+// keyStores returns the key and the certificates of listeners. The other listeners use those of [ListenerTLS].
+func keyStores(root *Authority) (map[string]string, error) {
+	intermediate, err := newAuthority("test intermediate", root)
+	if err != nil {
+		return nil, err
+	}
+
+	hosts, stores := []string{"localhost", "127.0.0.1", PrivateHost}, map[string]string{}
+	for listener, options := range map[string]CertificateOptions{
+		ListenerTLS:          {Name: "broker", Hosts: hosts},
+		ListenerExpired:      {Name: "broker", Hosts: hosts, Expired: true},
+		ListenerCommonName:   {Name: "127.0.0.1"},
+		ListenerIntermediate: {Name: "broker", Hosts: []string{"other.invalid"}},
+	} {
+		issuer, chain := root, ""
+		if listener == ListenerIntermediate {
+			issuer, chain = intermediate, intermediate.PEM
+		}
+
+		certificate, err := issuer.Issue(options)
+		if err != nil {
+			return nil, err
+		}
+		stores[listener] = certificate.Key + certificate.PEM + chain // the order in which Kafka reads them (KIP-651)
+	}
+	return stores, nil
 }
 
 const securityPackage = "org.apache.kafka.common.security."

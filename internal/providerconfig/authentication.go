@@ -22,6 +22,8 @@ func (r *settingsReader) tls() *conn.TLS {
 		Passphrase:  conn.NewSecret(r.untrimmed("tls.private_key_passphrase")),
 		ServerName:  r.text("tls.server_name"),
 		SkipVerify:  r.boolean("tls.insecure_skip_verify", false),
+
+		SkipHostName: !r.boolean("tls.verify_hostname", true),
 	}
 
 	if !enabled {

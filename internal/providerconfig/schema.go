@@ -106,6 +106,11 @@ var providerArguments = append([]argument{
 		"Host name to verify in broker certificates. Default: each broker's host name.",
 	},
 	{
+		"tls.verify_hostname", kindBool, "",
+		"Whether a broker's certificate must name its host. `false` requires `ca_pem` and trusts every certificate of " +
+			"that CA, like Kafka's empty `ssl.endpoint.identification.algorithm`. Default: `true`.",
+	},
+	{
 		"tls.insecure_skip_verify", kindBool, "KAFKA_SKIP_VERIFY",
 		"Whether to skip certificate verification, which lets " +
 			"anyone impersonate a broker. Default: `false`.",

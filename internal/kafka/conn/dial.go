@@ -101,7 +101,9 @@ var problems = []Problem{
 	{
 		Title:   "Broker certificate does not match the host name",
 		Setting: "tls.server_name",
-		Fix:     "Set tls.server_name to a name in the certificate, or use that name in bootstrap_servers.",
+		Fix: "Use a subject alternative name of the certificate in bootstrap_servers, or in tls.server_name if all " +
+			"brokers share it. Otherwise, and only with a private CA in tls.ca_pem, set tls.verify_hostname = false, " +
+			"which trusts every certificate of that CA.",
 		matches: func(err error) bool { var name x509.HostnameError; return errors.As(err, &name) },
 	},
 	{

@@ -14,6 +14,8 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
 const clientSecret = "secret-of-the-client"
@@ -115,6 +117,28 @@ func TestParseMechanism_AcceptsCommonSpellings(t *testing.T) {
 	} {
 		if got, ok := ParseMechanism(text); got != want || ok != (want != "") {
 			t.Errorf("%s: %q", text, got)
+		}
+	}
+}
+
+// The endpoint has a certificate of the brokers' CA. Only brokers may have another name in theirs.
+func TestTokenEndpoint_MustMatchItsCertificate(t *testing.T) {
+	authority := must[*kafkatest.Authority](t)(kafkatest.NewAuthority("root"))
+	for host, want := range map[string]int32{"127.0.0.1": 1, "other.invalid": 0} {
+		issued := must[kafkatest.Certificate](t)(authority.Issue(kafkatest.CertificateOptions{Hosts: []string{host}}))
+		var asked atomic.Int32
+		server := serveTLS(t, issued, func(w http.ResponseWriter, r *http.Request) {
+			asked.Add(1)
+			respondWith(200, "application/json", `{"access_token":"t"}`)(w, r)
+		})
+
+		_, err := newTokenSource(Config{
+			RequestTimeout: DefaultRequestTimeout,
+			TLS:            &TLS{CA: authority.PEM, SkipHostName: true},
+			SASL:           &SASL{Mechanism: OAuthBearer, OAuth: OAuth{TokenURL: server.URL}},
+		}).token(t.Context())
+		if asked.Load() != want {
+			t.Errorf("%s got %d requests: %v", host, asked.Load(), err)
 		}
 	}
 }

@@ -30,6 +30,8 @@ type TLS struct {
 	ServerName string
 	// SkipVerify disables the verification of broker certificates.
 	SkipVerify bool
+	// SkipHostName accepts any broker certificate that CA has issued, whichever host it names.
+	SkipHostName bool
 }
 
 // FieldError means that a field of [TLS] is invalid.
@@ -55,6 +57,14 @@ func (t *TLS) config() (*tls.Config, error) {
 		if err := t.addAuthorities(config.RootCAs); err != nil {
 			return nil, err
 		}
+	}
+
+	if t.SkipHostName && !t.SkipVerify {
+		if t.CA == "" {
+			return nil, &FieldError{"verify_hostname", "can only be false with ca_pem, because anyone can get a " +
+				"certificate from a public authority"}
+		}
+		config.InsecureSkipVerify, config.VerifyConnection = true, verifyIssuer(config.RootCAs)
 	}
 
 	if t.Certificate == "" && !t.Key.IsSet() {
@@ -88,6 +98,22 @@ func (t *TLS) config() (*tls.Config, error) {
 	}
 
 	return config, nil
+}
+
+// verifyIssuer replaces the verification of crypto/tls, which has no option to omit only the host name.
+func verifyIssuer(roots *x509.CertPool) func(tls.ConnectionState) error {
+	return func(state tls.ConnectionState) error {
+		chain := state.PeerCertificates // never empty in a client
+		options := x509.VerifyOptions{Roots: roots, Intermediates: x509.NewCertPool()}
+		for _, issuer := range chain[1:] {
+			options.Intermediates.AddCert(issuer)
+		}
+
+		if _, err := chain[0].Verify(options); err != nil {
+			return &tls.CertificateVerificationError{UnverifiedCertificates: chain, Err: err}
+		}
+		return nil
+	}
 }
 
 // leafFirst moves the key's certificate before its issuers, as TLS requires (RFC 8446, 4.4.2).

@@ -10,6 +10,7 @@ import (
 	"crypto/elliptic"
 	"crypto/rand"
 	"crypto/rsa"
+	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/json"
@@ -17,6 +18,8 @@ import (
 	"errors"
 	"fmt"
 	"math/big"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
@@ -24,6 +27,8 @@ import (
 	"time"
 
 	"github.com/youmark/pkcs8"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 )
 
 // selfSigned returns a self-signed PEM certificate for a key.
@@ -53,6 +58,18 @@ func must[T any](t *testing.T) func(value T, err error) T {
 		}
 		return value
 	}
+}
+
+// serveTLS starts a server that presents the certificate.
+func serveTLS(t *testing.T, certificate kafkatest.Certificate, handler http.HandlerFunc) *httptest.Server {
+	t.Helper()
+	pair := must[tls.Certificate](t)(tls.X509KeyPair([]byte(certificate.PEM), []byte(certificate.Key)))
+
+	server := httptest.NewUnstartedServer(handler)
+	server.TLS = &tls.Config{Certificates: []tls.Certificate{pair}}
+	server.StartTLS()
+	t.Cleanup(server.Close)
+	return server
 }
 
 // Each format is tested with and without encryption.
