@@ -42,6 +42,8 @@ type CertificateOptions struct {
 	Name    string
 	Hosts   []string
 	Expired bool
+	// Signature replaces the default algorithm, which uses SHA-256.
+	Signature x509.SignatureAlgorithm
 }
 
 // NewAuthority creates a self-signed CA.
@@ -76,6 +78,7 @@ func (a *Authority) Issue(options CertificateOptions) (Certificate, error) {
 	}
 
 	template := certificateTemplate(options.Name)
+	template.SignatureAlgorithm = options.Signature
 	template.KeyUsage = x509.KeyUsageDigitalSignature
 	template.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth}
 	if options.Expired {

@@ -107,6 +107,12 @@ var problems = []Problem{
 		matches: func(err error) bool { var name x509.HostnameError; return errors.As(err, &name) },
 	},
 	{
+		Title:   "Broker certificate has an insecure signature",
+		Setting: "tls.ca_pem",
+		Fix:     "Reissue the certificate with SHA-256. Until then, add each broker's own certificate to tls.ca_pem.",
+		matches: mentions("insecure algorithm"),
+	},
+	{
 		Title:   "Broker certificate is signed by an unknown authority",
 		Setting: "tls.ca_pem",
 		Fix:     "Set tls.ca_pem to the CA certificate that signed the broker certificates.",

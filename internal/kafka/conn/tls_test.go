@@ -224,6 +224,34 @@ func TestTLS_RepairsMangledPEM(t *testing.T) {
 	}
 }
 
+func TestTLS_NamesAnInsecureSignatureAndAWayToConnect(t *testing.T) {
+	authority := must[*kafkatest.Authority](t)(kafkatest.NewAuthority("root"))
+	broker := must[kafkatest.Certificate](t)(authority.Issue(kafkatest.CertificateOptions{
+		Name: "broker", Hosts: []string{"127.0.0.1"}, Signature: x509.ECDSAWithSHA1,
+	}))
+	address := serveTLS(t, broker, http.NotFound).Listener.Addr().String()
+
+	connect := func(settings TLS) *ConnectError {
+		d := must[*dialer](t)(newDialer(Config{TLS: &settings}))
+		connection, err := tls.Dial("tcp", address, d.tls)
+		if err != nil {
+			return d.connectError(address, err)
+		}
+		_ = connection.Close()
+		return nil
+	}
+
+	for _, skipsHostName := range []bool{false, true} {
+		failed := connect(TLS{CA: authority.PEM, SkipHostName: skipsHostName})
+		if failed == nil || !strings.Contains(failed.Title, "insecure signature") {
+			t.Errorf("with the CA: %#v", failed)
+		}
+		if failed := connect(TLS{CA: authority.PEM + broker.PEM, SkipHostName: skipsHostName}); failed != nil {
+			t.Errorf("with the broker's own certificate: %v", failed)
+		}
+	}
+}
+
 func TestSecret_IsNeverPrinted(t *testing.T) {
 	const text = "hunter2hunter2"
 	secret := NewSecret(text)
