@@ -200,8 +200,14 @@ func decryptKey(text []byte, passphrase Secret) ([]byte, error) {
 		}
 	} else {
 		var key any
-		if key, _, err = pkcs8.ParsePrivateKey(block.Bytes, []byte(passphrase.Reveal())); err == nil {
+		key, _, err = pkcs8.ParsePrivateKey(block.Bytes, []byte(passphrase.Reveal()))
+		switch {
+		case err == nil:
 			der, err = x509.MarshalPKCS8PrivateKey(key)
+		case strings.Contains(err.Error(), "supported"): // the library has no error values
+			return nil, &FieldError{"private_key_pem", "has an unsupported encryption. Convert the key with " +
+				"`openssl pkcs8 -topk8 -v2 aes-256-cbc -in OLD -out NEW`. For DES or RC2, OpenSSL 3 also needs " +
+				"`-provider legacy -provider default`"}
 		}
 	}
 	if err != nil {

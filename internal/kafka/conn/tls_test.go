@@ -13,6 +13,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
+	"encoding/asn1"
 	"encoding/json"
 	"encoding/pem"
 	"errors"
@@ -126,6 +127,20 @@ func TestTLS_ReadsAllKeyFormats(t *testing.T) {
 		settings.Certificate = selfSigned(t, other)
 		expectError(t, name, settings, "cannot be used together")
 	}
+}
+
+// openssl pkcs8 -topk8 -v1 PBE-SHA1-3DES uses this scheme (RFC 7292, appendix C), which Java reads.
+func TestTLS_SaysHowToConvertAnUnsupportedEncryption(t *testing.T) {
+	der := must[[]byte](t)(asn1.Marshal(struct {
+		Scheme pkix.AlgorithmIdentifier
+		Data   []byte
+	}{Scheme: pkix.AlgorithmIdentifier{Algorithm: asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 12, 1, 3}}}))
+
+	expectError(t, "PBE-SHA1-3DES", TLS{
+		Certificate: block("CERTIFICATE", nil),
+		Key:         NewSecret(block("ENCRYPTED PRIVATE KEY", der)),
+		Passphrase:  NewSecret("sesame"),
+	}, "openssl pkcs8 -topk8 -v2")
 }
 
 // expectError asserts an error's text, and that it does not contain the key.
