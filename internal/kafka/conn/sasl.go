@@ -108,7 +108,7 @@ func (c Config) saslMechanism() (sasl.Mechanism, error) {
 		source := newTokenSource(c)
 		return oauth.Oauth(func(ctx context.Context) (oauth.Auth, error) {
 			token, err := source.token(ctx)
-			return oauth.Auth{Token: token, Extensions: c.SASL.OAuth.Extensions}, err
+			return oauth.Auth{Token: withoutScheme(token), Extensions: c.SASL.OAuth.Extensions}, err
 		}), nil
 	case AWSIAM:
 		return &awsMechanism{settings: c.SASL.AWS, timeout: c.stepTimeout()}, nil
@@ -158,6 +158,9 @@ func newTokenSource(config Config) *tokenSource {
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}}
 }
+
+// withoutScheme removes the prefix with which IBM's CLI prints a token. The mechanism adds its own.
+func withoutScheme(token string) string { return strings.TrimPrefix(token, "Bearer ") }
 
 // token returns a currently valid token, or a [*TokenError].
 func (s *tokenSource) token(ctx context.Context) (string, error) {

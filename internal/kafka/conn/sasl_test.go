@@ -142,3 +142,25 @@ func TestTokenEndpoint_MustMatchItsCertificate(t *testing.T) {
 		}
 	}
 }
+
+// The mechanism writes the scheme itself (RFC 7628, 3.1).
+func TestOAuth_AcceptsATokenWithItsScheme(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "token")
+	writeFile(t, file, "Bearer a.b.c\n")
+
+	for _, settings := range []OAuth{{TokenFile: file}, {Token: NewSecret("Bearer a.b.c")}, {Token: NewSecret("a.b.c")}} {
+		config := Config{SASL: &SASL{Mechanism: OAuthBearer, OAuth: settings}}
+		mechanism, err := config.saslMechanism()
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		_, sent, err := mechanism.Authenticate(t.Context(), "b1:9092")
+		if string(sent) != "n,,\x01auth=Bearer a.b.c\x01\x01" {
+			t.Errorf("%q, %v", sent, err)
+		}
+		if settings.Token.IsSet() && redact("a.b.c", config.secrets()) != hidden {
+			t.Error("an error could repeat the token")
+		}
+	}
+}

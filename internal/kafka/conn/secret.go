@@ -74,7 +74,8 @@ func (c Config) secrets() []Secret {
 	}
 
 	if s := c.SASL; s != nil {
-		secrets = append(secrets, s.Password, s.OAuth.Token, s.OAuth.ClientSecret, s.AWS.SecretKey, s.AWS.SessionToken)
+		token := NewSecret(withoutScheme(s.OAuth.Token.Reveal()))
+		secrets = append(secrets, s.Password, token, s.OAuth.ClientSecret, s.AWS.SecretKey, s.AWS.SessionToken)
 	}
 
 	return secrets
