@@ -208,3 +208,13 @@ func runServiceExample(t *testing.T, block string) {
 	w.Apply(tftest.Success).Omits(t, "Warning")
 	w.Plan(tftest.NoChanges)
 }
+
+func TestApsaraMQ_PointsToItsConsoleForADeniedRequest(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.Fail(t, kafkatest.Fault{Request: "CreateTopics", Code: "TOPIC_AUTHORIZATION_FAILED"})
+
+	tftest.WithProvider(t, onPlatform(fake, "apsaramq")).
+		ExpectError(topic("orders", 1, ""), "Not authorized to create the topic", "ApsaraMQ console", "import it").
+		Omits(t, "kafka-acls.sh")
+}

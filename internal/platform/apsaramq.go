@@ -6,6 +6,7 @@ package platform
 import (
 	"regexp"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
@@ -20,6 +21,8 @@ const apsaraTitle = "ApsaraMQ for Kafka"
 // ApsaraMQ is a reserved instance of ApsaraMQ for Kafka.
 var ApsaraMQ = Platform{
 	Name: "apsaramq", Title: apsaraTitle,
+
+	Authorization: problem.ApsaraConsole,
 
 	Defaults: apsaraDefaults,
 	Topics: &topicconfig.Rules{
@@ -55,6 +58,8 @@ var ApsaraMQ = Platform{
 var ApsaraMQServerless = Platform{
 	Title: apsaraTitle,
 	Hosts: regexp.MustCompile(`(?i)^alikafka-serverless-[a-z0-9-]+\.alikafka\.aliyuncs\.com\b`),
+
+	Authorization: problem.ApsaraConsole,
 
 	Defaults: apsaraDefaults,
 	Topics: &topicconfig.Rules{

@@ -26,9 +26,10 @@ type AuthorizationSystem int
 
 // The authorization systems.
 const (
-	ACLs     AuthorizationSystem = iota
-	IAM                          // ACLs do not apply to AWS IAM identities (MSK Developer Guide, IAM access control)
-	IBMRoles                     // IBM Cloud roles (Event Streams, managing access)
+	ACLs          AuthorizationSystem = iota
+	IAM                               // ACLs do not apply to AWS IAM identities (MSK Developer Guide, IAM access control)
+	IBMRoles                          // IBM Cloud roles (Event Streams, managing access)
+	ApsaraConsole                     // ACLs that only the console and the API of ApsaraMQ manage
 )
 
 // Cluster stands for the cluster resource in place of a topic name.
@@ -46,6 +47,8 @@ func (l Principal) Grant(topic string, operations ...string) string {
 		return l.grantActions(topic, operations)
 	case IBMRoles:
 		return l.grantRole(topic, operations)
+	case ApsaraConsole:
+		return grantInConsole(topic, operations)
 	case ACLs:
 	}
 
@@ -138,6 +141,31 @@ func (l Principal) grantRole(topic string, operations []string) string {
 	text := fmt.Sprintf("In IBM Cloud, give the provider's service ID the role %s for the resource %s.", role, resource)
 	if topic != Cluster {
 		text += " It also needs Reader for the cluster."
+	}
+	return text
+}
+
+// grantInConsole points to the console of ApsaraMQ, which may not offer every operation.
+func grantInConsole(topic string, operations []string) string {
+	resource := fmt.Sprintf("topic %q", topic)
+	switch prefix, isPrefix := strings.CutSuffix(topic, "*"); {
+	case topic == Cluster:
+		resource = "the cluster"
+	case topic == "*":
+		resource = "all topics"
+	case isPrefix:
+		resource = fmt.Sprintf("topics with the prefix %q", prefix)
+	}
+
+	text := fmt.Sprintf("In the ApsaraMQ console, grant %s on %s to the provider's user.",
+		strings.Join(operations, " and "), resource)
+	switch {
+	case slices.Contains(operations, "Create"):
+		text += " If the instance does not let clients create topics, create the topic in the console, and import it."
+	case slices.Contains(operations, "Delete"):
+		text += " If the instance does not let clients delete topics, delete the topic in the console."
+	case slices.Contains(operations, "Alter") && topic == Cluster:
+		text += " " + AlterCaveat
 	}
 	return text
 }

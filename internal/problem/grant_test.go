@@ -16,6 +16,7 @@ func TestGrant_MatchesAuthorizationSystem(t *testing.T) {
 	t.Parallel()
 	const acls = "kafka-acls.sh --add --allow-principal "
 	iam, ibm := problem.Principal{System: problem.IAM}, problem.Principal{System: problem.IBMRoles}
+	apsara := problem.Principal{System: problem.ApsaraConsole}
 	serverless := problem.Principal{System: problem.IAM, RestrictedBy: "Amazon MSK Serverless"}
 
 	for _, test := range []struct {
@@ -44,6 +45,11 @@ func TestGrant_MatchesAuthorizationSystem(t *testing.T) {
 		{serverless, "orders", []string{"Alter"}, "kafka-cluster:AlterTopic, kafka-cluster:DescribeTopic"},
 		{ibm, "orders", []string{"Create"}, `the role Manager for the resource topic "orders"`},
 		{ibm, "*", []string{"Describe", "DescribeConfigs"}, "the role Reader"},
+		{apsara, "orders", []string{"Create"}, `grant Create on topic "orders"`},
+		{apsara, "orders", []string{"Delete"}, "delete the topic in the console"},
+		{apsara, "pay.*", []string{"Describe"}, `on topics with the prefix "pay."`},
+		{apsara, "*", []string{"Describe", "DescribeConfigs"}, "Describe and DescribeConfigs on all topics"},
+		{apsara, problem.Cluster, []string{"Describe"}, "on the cluster"},
 	} {
 		if got := test.principal.Grant(test.topic, test.operations...); !strings.Contains(got, test.want) {
 			t.Errorf("%+v: %q does not say %q", test.principal, got, test.want)
@@ -61,6 +67,7 @@ func TestGrant_SaysWhenThePrincipalCouldGrantItselfMore(t *testing.T) {
 		{problem.ACLs, problem.Cluster, "Alter", true},
 		{problem.ACLs, problem.Cluster, "AlterConfigs", false},
 		{problem.ACLs, "*", "Alter", false},
+		{problem.ApsaraConsole, problem.Cluster, "Alter", true},
 		{problem.IAM, problem.Cluster, "Alter", false},
 		{problem.IBMRoles, problem.Cluster, "Alter", false},
 	} {

@@ -13,10 +13,9 @@ import (
 
 // Principal returns the principal for permission advice. With password authentication, it is named after the SASL user.
 func (s Settings) Principal() problem.Principal {
-	auth, sasl := problem.Principal{TopicPrefix: s.TopicPrefix}, s.Kafka.SASL
+	auth, sasl := problem.Principal{System: s.Platform.Authorization, TopicPrefix: s.TopicPrefix}, s.Kafka.SASL
 	switch {
-	case s.Platform.Authorization != problem.ACLs:
-		auth.System = s.Platform.Authorization
+	case auth.System == problem.IBMRoles: // the username is always "token"
 	case sasl != nil && sasl.Mechanism == conn.AWSIAM:
 		auth.System = problem.IAM
 		if s.Platform.OnlyDescribesCluster {
