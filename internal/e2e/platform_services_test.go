@@ -6,6 +6,7 @@ package e2e_test
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -217,4 +218,24 @@ func TestApsaraMQ_PointsToItsConsoleForADeniedRequest(t *testing.T) {
 	tftest.WithProvider(t, onPlatform(fake, "apsaramq")).
 		ExpectError(topic("orders", 1, ""), "Not authorized to create the topic", "ApsaraMQ console", "import it").
 		Omits(t, "kafka-acls.sh")
+}
+
+// ACLs stand in for the guide's roles: Reader on the cluster and on all topics, and Manager on the user's own.
+func TestEventStreams_WorksWithTheRolesAndPlansOfItsGuide(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	options := kafkatest.EventStreamsFake()
+	options.Permissions = slices.Concat(
+		kafkatest.PermissionsOn("", "Describe", "DescribeConfigs"),
+		kafkatest.PermissionsOn("*", "Describe", "DescribeConfigs"),
+		kafkatest.PermissionsOn("own", "Create", "Alter", "AlterConfigs", "Delete"))
+	fake := kafkatest.StartFake(t, options)
+	fake.CreateTopic(t, "other", 90, nil)
+
+	w := tftest.WithProvider(t, eventStreams(fake, 2e12, "max_partitions = 3000"))
+	w.ApplyConfig(topic("own", 1, "")).Omits(t, "Warning")
+
+	w.Header = providerBlock(fake.Bootstrap(), "platform = \"event_streams\"\nstorage_quota { max_partitions = 100 }")
+	w.ExpectPlan(topic("own", 10, ""), "1 to change")
+	w.ExpectError(topic("own", 11, ""), "Partition limit exceeded")
 }
