@@ -54,8 +54,9 @@ data "kafkastorage_topics" "existing" {
   name_prefix = local.prefix
 
   lifecycle {
+    # The file is checked here, because local.budgets configures the provider that has the function.
     precondition {
-      condition     = contains(keys(local.budgets), local.team)
+      condition     = contains(keys(yamldecode(provider::kafkastorage::check_yaml(file("budgets.yaml")))), local.team)
       error_message = "${local.team} is not in budgets.yaml. Add the team, or select another one with TF_WORKSPACE."
     }
     precondition {

@@ -107,8 +107,8 @@ func TestDocs_FleetErrors(t *testing.T) {
 	f.shell(tftest.Success, "rm teams/payments.yaml; terraform init; ./each-team.sh terraform apply")
 	orders := readText(filepath.Join(f.Dir, "teams/orders.yaml"))
 	for _, mistake := range []struct{ old, written, message string }{
-		{"5GiB", "5GB", "orders.created: size needs a binary unit, as in 512MiB or 5GiB."},
-		{"5GiB", "5368709120", "orders.created: size needs a binary unit, as in 512MiB or 5GiB."},
+		{"5GiB", "5GB", "orders.created: size needs a whole number and a binary unit, as in 512MiB or 5GiB."},
+		{"5GiB", "5120", "orders.created: size needs a whole number and a binary unit"},
 		{"7d", "a week", "orders.created: keep must be a duration such as 12h or 3d."},
 		{"7d", "7", "orders.created: keep must be a duration such as 12h or 3d."},
 		{"7d", "6m", "orders.created: in keep, m could mean minutes or months."},
@@ -116,15 +116,13 @@ func TestDocs_FleetErrors(t *testing.T) {
 		{"50KiB", "fast", "orders.created: rate needs a binary unit, as in 200KiB."},
 		{"keep:", "kept:", "orders.created: unknown key kept. Use partitions, "},
 		{"orders.created:", "created: {size: 1GiB}\norders.created:", "created: the name must begin with orders."},
-		{"orders.created:", "orders.created: {}\norders.created:", "orders.created: the file has this topic twice."},
-		{"[payments]", "[payments]\n  consumers: [ledger]", "orders.created: the entry has consumers twice."},
-		{"keep: 7d", "keep: 7d\r\n  'keep' : 8d", "orders.created: the entry has keep twice."},
-		{"keep: 7d", `config: {segment.ms: 1, "segment.ms":2}`, "the entry has segment.ms in config twice."},
-		{"orders.created:", "orders.a: {size: 1GiB, size: 2GiB}\norders.created:", "the entry has size twice."},
-		{"keep: 7d", "keep\t: 7d\n  keep: 8d", "orders.created: the entry has keep twice."},
-		{"7d", "7d\n  <<: {keep: 1d}", "orders.created: << would override keep. Put << first."},
-		{"7d", "7d\n  <<: {<<: {keep: 1d}}", "orders.created: << would override keep. Put << first."},
-		{"7d", "7d\n  config: {segment.ms: 1, <<: {segment.ms: 2}}", "<< would override segment.ms."},
+		{"orders.created:", "orders.created: {}\norders.created:", `"orders.created" is in line 1 and again in line 2`},
+		{"[payments]", "['it'':s']\n  consumers: [ledger]", `"consumers" is in line 8 and again in line 9`},
+		{"keep: 7d", "keep: 7d\r\n  'keep' : 8d", `"keep" is in line 5 and again in line 6`},
+		{"keep: 7d", "<<: {config: {a: 1,\n    \"a\":2}}", `"a" is in line 5 and again in line 6`},
+		{"keep: 7d", "keep\t: 7d\n  keep: 8d", `"keep" is in line 5 and again in line 6`},
+		{"7d", "7d\n  <<: {<<: {keep: 1d}}", `<< in line 6 would replace "keep" of line 5`},
+		{"[payments]", "[payments]\n<<: {orders.created: {}}", `<< in line 9 would replace "orders.created" of line 1`},
 		{"7d", "7d\n  config: {retention.ms: 1}", "orders.created: keep differs from retention.ms in config."},
 		{"7d", "7d\n  config: {retention.bytes: -1}", "orders.created: size differs from retention.bytes in config."},
 		{"orders.created:", "orders.a: 5GiB\norders.created:", "orders.a: write each setting on a line of its own"},
@@ -136,6 +134,7 @@ func TestDocs_FleetErrors(t *testing.T) {
 		f.edit("orders", func(string) string { return strings.ReplaceAll(orders, mistake.old, mistake.written) })
 		got := f.step(tftest.Failure, "Plan")
 		got.Contains(t, mistake.message)
+		f.report().Contains(t, mistake.message)
 		if n := got.Count("Error:"); n != 1 {
 			t.Errorf("%d errors:\n%s", n, got.Text)
 		}
@@ -188,6 +187,7 @@ orders.b:
 		"CR":                         replace("\n", "\r"),
 		"quotes":                     replace("orders.a", `"orders.a"`, "size", "'size'", "keep:", `"keep" :`),
 		"comments":                   replace("  keep: 7d", "  # keep: 3d\n#  keep: 5d\n  keep: 7d # keep: 'a': week:"),
+		"a size in bytes":            replace("1GiB", "1073741824"),
 		"empty lines":                "---\n\n" + replace("\n", "\n  \n\n"),
 		"a block list":               replace(" [ledger]", "\n  - User:ledger\n  - 'ledger'"),
 		"a value on its own line":    replace("size: ", "size:\n    "),
@@ -269,6 +269,7 @@ func TestDocs_FleetBudgets(t *testing.T) {
 		"payments:":                          "The budget of payments " + needsGiB,
 		"payments: 200GiB\norders: 1 TiB":    "The budget of orders " + needsGiB,
 		"payments: 200 GiB\norders: 825 GiB": "The budgets add up to more than the capacity",
+		"payments: 200GiB\npayments: 1GiB":   `"payments" is in line 1 and again in line 2`,
 		"orders: 600GiB":                     "payments is not in budgets.yaml.",
 	} {
 		got := plan(tftest.Failure, budgets)

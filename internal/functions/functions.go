@@ -24,5 +24,6 @@ func All() []func() function.Function {
 	return []func() function.Function{
 		newReservedBytesFunction, newReservationFunction, newSegmentCountFunction, newParseBytesFunction,
 		newFormatBytesFunction, newParseDurationFunction, newRetentionTimelineFunction, newMaxRetentionBytesFunction,
+		newCheckYAMLFunction,
 	}
 }

@@ -28,16 +28,16 @@ locals {
 
   # A team without topics may have a file that is empty or only has comments, which yamldecode rejects.
   empty   = alltrue([for line in local.lines : can(regex("^\\s*(#|$)", line))])
-  decoded = merge(yamldecode(local.empty ? "{}" : file(var.file)), {})
+  decoded = merge(yamldecode(local.empty ? "{}" : provider::kafkastorage::check_yaml(file(var.file))), {})
 
   # A name without settings is a topic with the cluster's defaults.
   entries = { for name, entry in local.decoded : name => try(merge(entry, {}), {}) }
 
   # In bytes and milliseconds; null if missing or invalid. A unit is required: Kafka would read "keep: 7" as 7
-  # milliseconds, and delete everything.
+  # milliseconds, and delete everything. Only a size of a megabyte or more may be in bytes, as the errors suggest it.
   size = {
     for name, entry in local.entries :
-    name => try(provider::kafkastorage::parse_bytes(regex("^.*[A-Za-z]$", entry.size)), null)
+    name => try(provider::kafkastorage::parse_bytes(regex("^.*[A-Za-z]$|^\\d{7,}$", entry.size)), null)
   }
   rate = {
     for name, entry in local.entries :
@@ -80,43 +80,9 @@ locals {
   ]
   unknown = { for name, entry in local.entries : name => setsubtract(keys(entry), local.keys) }
 
-  # yamldecode silently keeps the last of two equal keys. To see both, the file is decoded again with a number at the end
-  # of each key, as in keep~12. If a number in a quoted value breaks the syntax, the file goes without these checks.
-  pieces   = split("\u0001", replace(file(var.file), "/[\"'][ \t]*:|[ \t]*:(\\s|$)/", "\u0001$0"))
-  numbered = try(merge(yamldecode(join("", [for i, piece in local.pieces : i == 0 ? piece : "~${i}${piece}"])), {}), {})
-
-  # For each topic, a list of keys for each time that the file has the topic.
-  occurrences = {
-    for name, entry in local.numbered : replace(name, "/~\\d+$/", "") => [
-      for key in flatten([
-        for key, value in try(merge(entry, {}), {}) : [key, [for inner in try(keys(value), []) : "${inner} in ${key}"]]
-      ]) : replace(key, "/~\\d+/", "")
-    ]...
-  }
-  repeated = {
-    for name, lists in local.occurrences :
-    name => distinct([for i, key in lists[0] : key if index(lists[0], key) < i && !startswith(key, "<<")])
-  }
-
-  # Contrary to YAML, yamldecode lets a merge (<<) override the keys before it. A merged map can have merges of its
-  # own, so its keys are collected at every depth.
-  overridden = {
-    for name, entry in local.numbered : replace(name, "/~\\d+$/", "") => flatten([
-      for map in concat([entry], try(values(entry), [])) : [
-        for merge_key in try(keys(map), []) : setintersection(
-          [for key in keys(map) : split("~", key)[0] if try(split("~", key)[1] < split("~", merge_key)[1], false)],
-          flatten(regexall("\"([\\w.]+)~\\d+\":", jsonencode(map[merge_key]))),
-        ) if startswith(merge_key, "<<")
-      ]
-    ])...
-  }
-
   errors = {
     for name, entry in local.entries : name => compact([
       startswith(name, var.prefix) ? "" : "the name must begin with ${var.prefix}",
-      try(length(local.occurrences[name]), 1) == 1 ? "" : "the file has this topic twice.",
-      join(" ", [for key in try(local.repeated[name], []) : "the entry has ${key} twice. Merge the two."]),
-      join(" ", [for key in try(local.overridden[name][0], []) : "<< would override ${key}. Put << first."]),
       length(local.unknown[name]) == 0 ? "" :
       "unknown key ${join(", ", local.unknown[name])}. Use ${join(", ", local.keys)}.",
 
@@ -125,7 +91,8 @@ locals {
       can(merge(try(entry.allow_data_loss, {}), {})) && !strcontains(jsonencode(entry), ":null") ? "" :
       "write each setting on a line of its own, as name: value.",
 
-      local.size[name] != null || try(entry.size, null) == null ? "" : "size needs a binary unit, as in 512MiB or 5GiB.",
+      local.size[name] != null || try(entry.size, null) == null ? "" :
+      "size needs a whole number and a binary unit, as in 512MiB or 5GiB.",
       local.rate[name] != null || try(entry.rate, null) == null ? "" : "rate needs a binary unit, as in 200KiB.",
       local.keep[name] != null || try(entry.keep, null) == null ? "" : "keep must be a duration such as 12h or 3d.",
       can(regex("^\\s*\\d+\\s*m([^a-z]|$)", entry.keep)) ?
