@@ -58,6 +58,9 @@ resource "kafkastorage_topic" "this" {
   name       = each.key
   partitions = each.value.partitions
   config     = each.value.config
+
+  replication_factor          = try(each.value.replication_factor, null)
+  throughput_bytes_per_second = try(each.value.throughput_bytes_per_second, null)
 }
 
 # Use the local here, not kafkastorage_topic.this: Terraform cannot read a data source at plan time if it

@@ -6,7 +6,6 @@
 package e2e_test
 
 import (
-	"regexp"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
@@ -86,18 +85,4 @@ func TestRealDocs_ImportWithForEachTakesNewTopics(t *testing.T) {
 	c.create(kafkatest.RealTopic{Name: "by-hand"})
 	c.create(kafkatest.RealTopic{Name: "payments.test"})
 	term.expectUnmanaged("by-hand", "payments.test")
-}
-
-// editAfterImport deletes the blocks that the page names after a recipe, and sets the for_each that it prints.
-func editAfterImport(t *testing.T, page, recipe string) string {
-	t.Helper()
-	steps := regexp.MustCompile("delete the (.*) blocks.*set `(for_each = [^`]+)`").FindStringSubmatch(page)
-	if steps == nil {
-		t.Fatal("the page does not say what to edit after the import")
-	}
-
-	for _, kind := range regexp.MustCompile("`(\\w+)`").FindAllStringSubmatch(steps[1], -1) {
-		recipe = regexp.MustCompile(`(?ms)^`+kind[1]+` .*?^}$`).ReplaceAllString(recipe, "")
-	}
-	return regexp.MustCompile(`for_each = .*`).ReplaceAllLiteralString(recipe, steps[2])
 }

@@ -159,3 +159,14 @@ func TestDocs_AnotherModuleCountsTheDeclaredRates(t *testing.T) {
 	w.MustRun(tftest.Success, "get")
 	w.Plan(tftest.NoChanges).Contains(t, "The service needs 50 GiB")
 }
+
+// At 50 MB/s, a week takes 27 TiB.
+func TestDocs_TopicsGetTheRateThatTheDataSourceCounts(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 500 << 30})
+
+	const busy = "busy = { partitions = 3, config = {}, throughput_bytes_per_second = 50000000 }"
+	example := strings.Replace(readText(reservedStorageExamples+"data-source.tf"), "topics = {", "topics = {\n"+busy, 1)
+	tftest.WithProvider(t, providerBlock(fake.Bootstrap(), onDisks)).ExpectError(example, titleLimit, `"busy"`)
+}

@@ -20,6 +20,9 @@ resource "kafkastorage_topic" "this" {
   name       = each.key
   partitions = each.value.partitions
   config     = each.value.config
+
+  replication_factor          = try(each.value.replication_factor, null)
+  throughput_bytes_per_second = try(each.value.throughput_bytes_per_second, null)
 }
 
 data "kafkastorage_reserved_storage" "this" {

@@ -30,4 +30,7 @@ resource "kafkastorage_topic" "initial" {
   name       = each.key
   partitions = each.value.partitions
   config     = each.value.config
+
+  replication_factor          = try(each.value.replication_factor, null)
+  throughput_bytes_per_second = try(each.value.throughput_bytes_per_second, null)
 }
