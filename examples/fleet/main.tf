@@ -38,7 +38,7 @@ provider "kafkastorage" {
     capacity_bytes = try(local.budgets[local.team] * pow(1024, 3), 1)
     limit_percent  = 100
 
-    disk_limit_percent = 85 # it would follow limit_percent
+    disk_limit_percent = 85 # without this line, the disks could fill to 100%
   }
 }
 

@@ -3,6 +3,17 @@
 section=$(mktemp) errors=$(mktemp)
 trap 'rm -f "$section" "$errors"' EXIT
 
+# Rewrites the settings in the provider's messages as the teams' files have them.
+in_team_syntax() {
+  sed -E '
+    /^ *allow_data_loss = /s/ = /: /g
+    s/"retention\.bytes" = "([0-9]+)"/size: \1B/g
+    s/"retention\.ms" = "([0-9]+)"/keep: \1ms/g
+    s/ throughput_bytes_per_second = ([0-9]+)/ rate: \1B/g
+    s/ throughput_bytes_per_second/ rate/g
+    s/ (partitions|replication_factor|deletion_protection|delete_remote_data_on_disable|"[a-z.]+") = / \1: /g'
+}
+
 KAFKASTORAGE_REPORT_FILE=$section terraform plan -no-color -input=false -lock=false -detailed-exitcode 2>"$errors"
 code=$? # 0: no changes, 1: error, 2: changes
 cat "$errors" >&2
@@ -12,7 +23,7 @@ reported=$(grep -c '^    Error: ' "$section")
 {
   printf '\n## `%s`\n' "${TF_WORKSPACE//\`/}"
   if [ "$code" = 2 ] || [ "${reported:-0}" != 0 ]; then
-    sed '/^### /,/^$/d' "$section" # the team's name replaces the provider's heading
+    sed '/^### /,/^$/d' "$section" | in_team_syntax # the team's name replaces the provider's heading
   else
     printf '\n**terraform plan fails.**\n' # the provider has only seen a part of the plan, so its verdict is omitted
   fi
@@ -28,5 +39,5 @@ reported=$(grep -c '^    Error: ' "$section")
       { text = text "    " $0 "\n" }
       END { finish() }'
   fi
-} | sed '/^ *allow_data_loss = /s/ = /: /g' >>report.md # as the teams' files write it
+} >>report.md
 [ "$code" = 2 ]

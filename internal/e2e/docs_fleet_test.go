@@ -75,6 +75,9 @@ func TestDocs_Fleet(t *testing.T) {
 	commands := f.readmeCommands()
 	f.shell(tftest.Success, strings.ReplaceAll(commands[0], "team=payments", "team=new")).
 		Contains(t, "The team has no topics, or the principal lacks")
+	f.edit("payments", func(empty string) string { return empty + payments })
+	f.shell(tftest.Success, commands[1])
+
 	f.shell(tftest.Success, commands[0]).Omits(t, "Warning")
 	f.shell(tftest.Success, commands[1]).Contains(t, "Plan: 2 to import, 0 to add, 0 to change, 0 to destroy.")
 

@@ -56,8 +56,9 @@ locals {
   }
 }
 
+# A new team gets an empty file, because no entry could be appended to {}.
 output "yaml" {
-  value = yamlencode({
+  value = length(local.topics) == 0 ? "" : yamlencode({
     for name, topic in local.topics : name => {
       for key, value in topic : key => value if !contains(["null", "{}"], jsonencode(value))
     }

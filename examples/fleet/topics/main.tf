@@ -34,7 +34,7 @@ locals {
   entries = { for name, entry in local.decoded : name => try(merge(entry, {}), {}) }
 
   # In bytes and milliseconds; null if missing or invalid. A unit is required: Kafka would read "keep: 7" as 7
-  # milliseconds, and delete everything. Only a size of a megabyte or more may be in bytes, as the errors suggest it.
+  # milliseconds, and delete everything. Only a size of a megabyte or more may be in bytes, as messages print it.
   size = {
     for name, entry in local.entries :
     name => try(provider::kafkastorage::parse_bytes(regex("^.*[A-Za-z]$|^\\d{7,}$", entry.size)), null)
@@ -76,7 +76,7 @@ locals {
 
   keys = [
     "partitions", "replication_factor", "size", "keep", "rate", "config", "producers", "consumers",
-    "deletion_protection", "allow_data_loss",
+    "deletion_protection", "allow_data_loss", "delete_remote_data_on_disable",
   ]
   unknown = { for name, entry in local.entries : name => setsubtract(keys(entry), local.keys) }
 
@@ -118,6 +118,7 @@ locals {
     for name, entry in local.entries : name => jsonencode(merge(local.topics[name], {
       deletion_protection = try(entry.deletion_protection, null)
       allow_data_loss     = try(entry.allow_data_loss, null)
+      delete_remote_data  = try(entry.delete_remote_data_on_disable, null)
       errors              = join(" ", local.errors[name])
     }))
   })
@@ -133,7 +134,8 @@ resource "kafkastorage_topic" "this" {
   deletion_protection = jsondecode(each.value).deletion_protection
   allow_data_loss     = jsondecode(each.value).allow_data_loss
 
-  throughput_bytes_per_second = jsondecode(each.value).throughput_bytes_per_second
+  throughput_bytes_per_second   = jsondecode(each.value).throughput_bytes_per_second
+  delete_remote_data_on_disable = jsondecode(each.value).delete_remote_data
 
   lifecycle {
     precondition {
