@@ -6,6 +6,7 @@ package e2e_test
 import (
 	"fmt"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -54,7 +55,12 @@ func TestDocs_TimeLeftOpensATicketOrPages(t *testing.T) {
 
 			w := tftest.NewWorkspace(t, "")
 			writeExample(w, fake, test.configuration)
-			w.Plan(tftest.Changes).Contains(t, `action = "`+test.want+`"`)
+			outputs := w.Outputs()
+			reasons := fmt.Sprint(outputs["reasons"])
+			if outputs["action"] != test.want || (reasons == "[]") != (test.want == "none") ||
+				test.want == "page" && !strings.Contains(reasons, "payments.booked") {
+				t.Errorf("%v, want %s", outputs, test.want)
+			}
 		})
 	}
 }
@@ -65,7 +71,7 @@ func TestDocs_PagingJobFailsWithAnyOfItsCommands(t *testing.T) {
 	testenv.RequireTools(t, "jq")
 	page := docs("guides/nightly-check.md")
 	commands := commandsAfter(t, page, blockWith(page, `output "action"`))
-	const shown = `{"planned_values": {"outputs": {"action": {"value": "none"}}}}`
+	const shown = `{"planned_values": {"outputs": {"reasons": {"value": []}, "action": {"value": "none"}}}}`
 
 	for _, test := range []struct {
 		failing, printed string
