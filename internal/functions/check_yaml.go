@@ -94,24 +94,40 @@ func (c yamlChecker) checkKeys(node *yaml.Node) error {
 			continue
 		}
 
-		for _, name := range c.mergedKeys(value) {
+		for name, at := range c.mergedBy(value) {
 			if line, isSet := ownLines[name]; isSet {
 				return fmt.Errorf("<< in line %d would replace %q of line %d. Put << first", key.Line, name, line)
 			}
 			if line, isSet := mergeLines[name]; isSet {
-				return fmt.Errorf("<< sets %q in line %d and again in line %d. Remove one", name, line, key.Line)
+				return fmt.Errorf("<< sets %q in line %d and again in line %d. Merge only one of the two maps, and "+
+					"write out the keys that you need from the other", name, line, at)
 			}
-			mergeLines[name] = key.Line
+			mergeLines[name] = at
 		}
 	}
 	return nil
 }
 
-// mergedKeys returns the distinct keys that a merge adds, including those of its own merges.
-func (c yamlChecker) mergedKeys(node *yaml.Node) []string {
-	if node.Kind == yaml.AliasNode {
-		node = node.Alias
+// mergedBy yields each key that a merge sets, with the line of its map. OpenTofu 1.12 also merges a list of maps.
+func (c yamlChecker) mergedBy(value *yaml.Node) iter.Seq2[string, int] {
+	return func(yield func(name string, line int) bool) {
+		sources := []*yaml.Node{value}
+		if list := resolveAlias(value); list.Kind == yaml.SequenceNode {
+			sources = list.Content
+		}
+
+		for _, source := range sources {
+			for _, name := range c.keysOf(resolveAlias(source)) {
+				if !yield(name, source.Line) {
+					return
+				}
+			}
+		}
 	}
+}
+
+// keysOf returns the distinct keys of a map, including those of its own merges.
+func (c yamlChecker) keysOf(node *yaml.Node) []string {
 	if names, isKnown := c.merged[node]; isKnown {
 		return names
 	}
@@ -119,10 +135,12 @@ func (c yamlChecker) mergedKeys(node *yaml.Node) []string {
 
 	var names []string
 	for key, value := range entriesOf(node) {
-		if key.Value == mergeKey {
-			names = append(names, c.mergedKeys(value)...)
-		} else {
+		if key.Value != mergeKey {
 			names = append(names, key.Value)
+			continue
+		}
+		for name := range c.mergedBy(value) {
+			names = append(names, name)
 		}
 	}
 
@@ -132,7 +150,7 @@ func (c yamlChecker) mergedKeys(node *yaml.Node) []string {
 }
 
 // entriesOf yields the keys and values of a map, and nothing for other nodes. yamldecode itself rejects a key that is
-// not a scalar, and a merge of anything but a map.
+// not a scalar.
 func entriesOf(node *yaml.Node) iter.Seq2[*yaml.Node, *yaml.Node] {
 	return func(yield func(key, value *yaml.Node) bool) {
 		if node.Kind != yaml.MappingNode {
@@ -145,4 +163,11 @@ func entriesOf(node *yaml.Node) iter.Seq2[*yaml.Node, *yaml.Node] {
 			}
 		}
 	}
+}
+
+func resolveAlias(node *yaml.Node) *yaml.Node {
+	if node.Kind == yaml.AliasNode {
+		return node.Alias
+	}
+	return node
 }

@@ -23,6 +23,11 @@ func TestCheckYAML_NamesBothLines(t *testing.T) {
 		"a: 1\n'<<': {a: 2}":                         `<< in line 2 would replace "a" of line 1`,
 		"b: &b {a: 1}\nc: &c {<<: *b}\na: 2\n<<: *c": `<< in line 4 would replace "a" of line 3`,
 		"<<: {a: 1}\n<<: {a: 2}":                     `<< sets "a" in line 1 and again in line 2`,
+
+		// OpenTofu 1.12 also merges lists, and lets their last map win.
+		"b: &b [{a: 1}]\na: 2\n<<: *b": `<< in line 3 would replace "a" of line 2`,
+		"a: 1\n<<: {<<: [{a: 2}]}":     `<< in line 2 would replace "a" of line 1`,
+		"<<:\n- {a: 1}\n- {a: 2}":      `<< sets "a" in line 2 and again in line 3`,
 	} {
 		if err := checkYAML(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: %v, want %s", text, err, want)
@@ -34,7 +39,7 @@ func TestCheckYAML_AcceptsWhatLosesNothing(t *testing.T) {
 	t.Parallel()
 	for _, text := range []string{
 		"a: {a: 1}\nb: {a: 1}", "[a, 1, a, 1]", "a: |\n  b: 1\n  b: 2", "a: 1\nA: 2",
-		"<<: {a: 1}\na: 2", "a: 1\n<<: {b: {a: 2}}", "<<: {<<: {a: 1}, a: 2}",
+		"<<: {a: 1}\na: 2", "a: 1\n<<: {b: {a: 2}}", "<<: {<<: {a: 1}, a: 2}", "<<: [{a: 1}, {b: 1}]\na: 2",
 
 		// yamldecode rejects these.
 		"", "a: [", "a: *missing", "<<: 1", "<<: [a]", "[a]: 1\n[b]: 2",
@@ -92,6 +97,7 @@ func TestCheckYAML_FindsAPlantedRepetition(t *testing.T) {
 		}
 		planted := rapid.SampledFrom([]entryLine{
 			{depth, key, "1"},
+			{depth, "<<", "[{}, {" + key + ": 1}]"},
 			{depth, "<<", "{" + key + ": 1}"},
 			{depth, "<<", "{other: &anchor {" + key + ": 1}, <<: *anchor}"},
 		}).Draw(t, "repetition")
@@ -121,6 +127,7 @@ func TestCheckYAML_EndsOnCyclesAndManyAliases(t *testing.T) {
 	t.Parallel()
 	for name, text := range map[string]string{
 		"an anchor in itself": "a: &a {b: *a, <<: {<<: &c {<<: *c}}}\n",
+		"a list in itself":    "a: &a [*a, {<<: *a}]\n",
 		"doubling aliases":    chained(1000, "a: *, b: *"),
 		"doubling merges":     chained(1000, "<<: *, <<: *"),
 		"a chain of merges":   chained(10_000, "<<: *, keep: 7d"),
