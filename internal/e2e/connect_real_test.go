@@ -63,7 +63,7 @@ func TestRealConnection_AllAuthenticationMethods(t *testing.T) {
 		{"any host, another name", kafkatest.ListenerTLS, anyHost(ownCA, otherName), ""},
 		{"any host, an intermediate CA", kafkatest.ListenerIntermediate, anyHost(ownCA), ""},
 		{"any host, any certificate", kafkatest.ListenerExpired, anyHost("insecure_skip_verify = true"), ""},
-		{"any host in the environment", kafkatest.ListenerCommonName, trusted, "KAFKASTORAGE_TLS_VERIFY_HOSTNAME=false"},
+		{"any host, by variable", kafkatest.ListenerCommonName, trusted, "KAFKASTORAGE_TLS_VERIFY_HOSTNAME=false"},
 		{
 			"any host, client certificate", kafkatest.ListenerMutual,
 			anyHost(ownCA, otherName, `certificate_pem = "client.pem"`, `private_key_pem = "client.key"`), "",

@@ -26,10 +26,13 @@ type AuthorizationSystem int
 
 // The authorization systems.
 const (
-	ACLs          AuthorizationSystem = iota
-	IAM                               // ACLs do not apply to AWS IAM identities (MSK Developer Guide, IAM access control)
-	IBMRoles                          // IBM Cloud roles (Event Streams, managing access)
-	ApsaraConsole                     // ACLs that only the console and the API of ApsaraMQ manage
+	ACLs AuthorizationSystem = iota
+	// IAM identities of AWS are not subject to ACLs (MSK Developer Guide, IAM access control).
+	IAM
+	// IBMRoles are the roles of IBM Cloud (Event Streams, managing access).
+	IBMRoles
+	// ApsaraConsole stands for ACLs that only the console and the API of ApsaraMQ manage.
+	ApsaraConsole
 )
 
 // Cluster stands for the cluster resource in place of a topic name.

@@ -107,8 +107,8 @@ var providerArguments = append([]argument{
 	},
 	{
 		"tls.verify_hostname", kindBool, "",
-		"Whether a broker's certificate must name its host. `false` requires `ca_pem` and trusts every certificate of " +
-			"that CA, like Kafka's empty `ssl.endpoint.identification.algorithm`. Default: `true`.",
+		"Whether a broker's certificate must name its host. `false` requires `ca_pem` and trusts every certificate " +
+			"of that CA, like Kafka's empty `ssl.endpoint.identification.algorithm`. Default: `true`.",
 	},
 	{
 		"tls.insecure_skip_verify", kindBool, "KAFKA_SKIP_VERIFY",

@@ -13,7 +13,7 @@ import (
 const CasesVariable = "KAFKASTORAGE_CASES"
 
 var (
-	// ambientPrefixes begin the variables that configure the provider, Kafka's tools, Terraform, OpenTofu or the AWS SDK.
+	// ambientPrefixes begin the variables of the provider, Kafka's tools, Terraform, OpenTofu and the AWS SDK.
 	ambientPrefixes = []string{"KAFKA", "ALL_PROXY", "all_proxy", "TF_", "TERRAFORM_", "TOFU_", "AWS_"}
 	// testPrefixes begin those among them that configure the tests.
 	testPrefixes = []string{"TF_ACC", CasesVariable}

@@ -148,7 +148,9 @@ func TestOAuth_AcceptsATokenWithItsScheme(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "token")
 	writeFile(t, file, "Bearer a.b.c\n")
 
-	for _, settings := range []OAuth{{TokenFile: file}, {Token: NewSecret("Bearer a.b.c")}, {Token: NewSecret("a.b.c")}} {
+	for _, settings := range []OAuth{
+		{TokenFile: file}, {Token: NewSecret("Bearer a.b.c")}, {Token: NewSecret("a.b.c")},
+	} {
 		config := Config{SASL: &SASL{Mechanism: OAuthBearer, OAuth: settings}}
 		mechanism, err := config.saslMechanism()
 		if err != nil {
