@@ -46,5 +46,5 @@ func TestProvider_OnlyIgnoresTheHostNameWithItsOwnCA(t *testing.T) {
 	w := tftest.WithProvider(t, "provider \"kafkastorage\" {\n  tls { verify_hostname = false }\n}\n")
 	w.Env["KAFKASTORAGE_BOOTSTRAP_SERVERS"] = closedPort(t)
 
-	w.ExpectError(topic("a", 1, "")+topic("b", 1, ""), "", "verify_hostname can only be false with ca_pem")
+	w.ExpectError(topic("a", 1, "")+topic("b", 1, ""), "", "verify_hostname = false requires a private CA")
 }

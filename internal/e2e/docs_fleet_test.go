@@ -230,6 +230,7 @@ func TestDocs_FleetShortensAnExportedRetention(t *testing.T) {
 		return regexp.MustCompile(`(?m)^ +"(config|retention\.ms)":.*\n`).ReplaceAllString(text, "")
 	})
 	f.step(tftest.Failure, "Plan")
+	f.report().Contains(t, `set "retention.ms": "-1" in config`)
 	consent := regexp.MustCompile(`allow_data_loss: .*`).FindString(f.report().Text)
 
 	f.edit("payments", func(text string) string { return text + "  " + consent + "\n" })

@@ -160,7 +160,7 @@ func grantInConsole(topic string, operations []string) string {
 		resource = fmt.Sprintf("topics with the prefix %q", prefix)
 	}
 
-	text := fmt.Sprintf("In the ApsaraMQ console, grant %s on %s to the provider's user.",
+	text := fmt.Sprintf("In the ApsaraMQ console, grant %s on %s to the provider's SASL user.",
 		strings.Join(operations, " and "), resource)
 	switch {
 	case slices.Contains(operations, "Create"):

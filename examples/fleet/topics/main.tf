@@ -84,7 +84,7 @@ locals {
     for name, entry in local.entries : name => compact([
       startswith(name, var.prefix) ? "" : "the name must begin with ${var.prefix}",
       length(local.unknown[name]) == 0 ? "" :
-      "unknown key ${join(", ", local.unknown[name])}. Use ${join(", ", local.keys)}.",
+      "unknown key ${join(", ", local.unknown[name])}. Use ${join(", ", local.keys)}. Kafka's settings belong in config.",
 
       # A setting without a value would be removed from the topic.
       can(merge(local.decoded[name], {})) && can(merge(try(entry.config, {}), {})) &&

@@ -61,8 +61,8 @@ func (t *TLS) config() (*tls.Config, error) {
 
 	if t.SkipHostName && !t.SkipVerify {
 		if t.CA == "" {
-			return nil, &FieldError{"verify_hostname", "can only be false with ca_pem, because anyone can get a " +
-				"certificate from a public authority"}
+			return nil, &FieldError{"verify_hostname", "= false requires a private CA in ca_pem, because anyone " +
+				"can get a certificate from a public authority"}
 		}
 		config.InsecureSkipVerify, config.VerifyConnection = true, verifyIssuer(config.RootCAs)
 	}
@@ -206,7 +206,7 @@ func decryptKey(text []byte, passphrase Secret) ([]byte, error) {
 			der, err = x509.MarshalPKCS8PrivateKey(key)
 		case strings.Contains(err.Error(), "supported"): // the library has no error values
 			return nil, &FieldError{"private_key_pem", "has an unsupported encryption. Convert the key with " +
-				"`openssl pkcs8 -topk8 -v2 aes-256-cbc -in OLD -out NEW`. For DES or RC2, OpenSSL 3 also needs " +
+				"`openssl pkcs8 -topk8 -v2 aes-256-cbc -in OLD -out NEW`. For DES, RC2 or RC4, OpenSSL 3 also needs " +
 				"`-provider legacy -provider default`"}
 		}
 	}
