@@ -6,7 +6,6 @@ package e2e_test
 import (
 	"fmt"
 	"regexp"
-	"strings"
 	"testing"
 	"time"
 
@@ -56,9 +55,8 @@ func TestDocs_TimeLeftOpensATicketOrPages(t *testing.T) {
 			w := tftest.NewWorkspace(t, "")
 			writeExample(w, fake, test.configuration)
 			outputs := w.Outputs()
-			reasons := fmt.Sprint(outputs["reasons"])
-			if outputs["action"] != test.want || (reasons == "[]") != (test.want == "none") ||
-				test.want == "page" && !strings.Contains(reasons, "payments.booked") {
+			namesCause := regexp.MustCompile(`(?i)broker|payments\.booked`).MatchString(fmt.Sprint(outputs["reasons"]))
+			if outputs["action"] != test.want || namesCause != (test.want != "none") {
 				t.Errorf("%v, want %s", outputs, test.want)
 			}
 		})

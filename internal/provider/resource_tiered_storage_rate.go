@@ -111,5 +111,6 @@ func (ids topicIDs) exactKey(name string) rateKey {
 	return rateKey{name, cmp.Or(ids.topic, ids.cluster)}
 }
 
-// clusterKey still matches after the topic was recreated outside Terraform.
+// clusterKey still matches after the topic was recreated outside Terraform. For such a topic, clusters with the same ID
+// cannot be told apart.
 func (ids topicIDs) clusterKey(name string) rateKey { return rateKey{name, ids.cluster} }
