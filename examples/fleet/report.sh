@@ -9,7 +9,7 @@ in_team_syntax() {
     /^ *allow_data_loss = /s/ = /: /g
     s/"retention\.bytes" = "([0-9]+)"/size: \1B/g
     s/"retention\.ms" = "([0-9]+)"/keep: \1ms/g
-    s/("[a-z.]+") = ("-?[0-9]+")/\1: \2 in config/g
+    /^ *"[a-z.]+" = /!s/("[a-z.]+") = ("-?[0-9]+"( \([^)]*\))?)/\1: \2 in config/g
     s/ throughput_bytes_per_second = ([0-9]+)/ rate: \1B/g
     s/ throughput_bytes_per_second/ rate/g
     s/ (partitions|replication_factor|deletion_protection|delete_remote_data_on_disable|"[a-z.]+") = / \1: /g'

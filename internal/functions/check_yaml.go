@@ -28,7 +28,8 @@ func (checkYAMLFunction) Definition(
 		Summary: "Reject YAML in which one value would silently replace another",
 		MarkdownDescription: "Returns YAML text unchanged, or fails if `yamldecode` would silently drop a value: a " +
 			"map has a key twice, or a merge (`<<`) sets a key that the map already has. In a file of topics, that " +
-			"can shorten a retention or revoke access. A key may follow a merge to override it.\n\n" +
+			"can shorten a retention or revoke access. A key may follow a merge to override it, but two merged " +
+			"maps may not share a key, even with the same value.\n\n" +
 			"The error names the two lines of one such mistake. Syntax errors are left to `yamldecode`. Keys are " +
 			"compared as text, so quote those that YAML would read as numbers or booleans, such as `1.10` or `on`.",
 		Parameters: []function.Parameter{

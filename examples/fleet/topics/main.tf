@@ -100,9 +100,9 @@ locals {
 
       # config would silently win. The export writes values there that size and keep cannot express.
       try(local.size[name] - trimspace(entry.config["retention.bytes"]), 0) == 0 ? "" :
-      "size differs from retention.bytes in config. To use size, remove retention.bytes, and also config if it is then empty.",
+      "size differs from retention.bytes in config. To use size, remove retention.bytes, and also config if it is then empty. Otherwise remove size.",
       try(local.keep[name] - trimspace(entry.config["retention.ms"]), 0) == 0 ? "" :
-      "keep differs from retention.ms in config. To use keep, remove retention.ms, and also config if it is then empty.",
+      "keep differs from retention.ms in config. To use keep, remove retention.ms, and also config if it is then empty. Otherwise remove keep.",
 
       # YAML reads "a, b" as one name. Only a distinguished name, such as CN=a,O=b, may have separators.
       anytrue([

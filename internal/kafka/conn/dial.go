@@ -102,7 +102,7 @@ var problems = []Problem{
 		Title:   "Broker certificate does not match the host name",
 		Setting: "tls.server_name",
 		Fix: "If the certificate has subject alternative names, use one in bootstrap_servers, or in tls.server_name " +
-			"if all brokers share it. Otherwise, and only with a private CA in tls.ca_pem, set " +
+			"if all brokers share it. If that is not possible, and only with a private CA in tls.ca_pem, set " +
 			"tls.verify_hostname = false, which trusts every certificate of that CA.",
 		matches: func(err error) bool { var name x509.HostnameError; return errors.As(err, &name) },
 	},
