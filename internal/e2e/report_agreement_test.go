@@ -43,6 +43,11 @@ func TestReport_AgreesWithTheWarnings(t *testing.T) {
 			want:    []string{"**Storage was not checked** for 1 topic", "Warning: Topic growth is unknown"},
 		},
 		{
+			name: "rarer compaction", provider: onDisks, omits: []string{"no growth", "Fits", "Warning"},
+			planned: logs + orders + payments(`, "min.cleanable.dirty.ratio" = 0.9`),
+			want:    []string{"**Storage was not checked** for 1 topic", "| not checked: compaction changes |"},
+		},
+		{
 			name: "no compression", provider: onDisks, omits: []string{"no growth", "Fits"},
 			planned: keptFor("logs", 7, `"compression.type" = "uncompressed"`, "") + orders + payments(""),
 			want:    []string{"| not checked: compression changes |"},

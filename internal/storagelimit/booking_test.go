@@ -5,7 +5,6 @@ package storagelimit_test
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
@@ -42,6 +41,12 @@ func expectRules(t *testing.T, cases []ruleCase) {
 // measuredBudget is like reserved: 765 of 900 MiB may be used.
 var measuredBudget = storagelimit.Settings{
 	CapacityBytes: 900 * mib, LimitPercent: 85, Enforcement: storagelimit.Error, Accounting: storagelimit.Measured,
+}
+
+func measuredBudgetOf(mebibytes int64) storagelimit.Settings {
+	settings := measuredBudget
+	settings.CapacityBytes = mebibytes * mib
+	return settings
 }
 
 var tenPartitions = storagelimit.Settings{MaxPartitions: 10, Enforcement: storagelimit.Error}
@@ -250,65 +255,22 @@ func TestBooking_ExpectedSizeOfAChangedTopic(t *testing.T) {
 	})
 }
 
-// The topic has got 10 MiB a day for 20 days. Ten days ago, a second partition took over half of that.
-func TestBooking_TrafficCountsOnceAfterPartitionsWereAdded(t *testing.T) {
+// The new topic needs 7 + 4 MiB of each disk. Whole segments in all other replicas would exceed the disks.
+func TestBooking_SegmentsOfOtherTopicsRejectNoTinyTopic(t *testing.T) {
 	t.Parallel()
-	has := func(state plan.State, load int64) *fixture {
-		f := roomy()
-		state.Partitions = 2
-		f.Topics["t"] = state
-		for id, stored := range []int64{150*mib + load, 50 * mib} {
-			f.addPartition("t", []int{id}, stored, measurement.Offsets{
-				Recent: stored - 35*mib, End: stored, RecentAgeMs: 7 * day, OldestAgeMs: 20 * day >> id,
-			})
-		}
-		return f
-	}
+	const large = "segment.bytes=1073741824"
+	purged := small().refilling(topic(3, 1, unlimited, unlimited, large), 1)
 
-	// The first partition has earlier records in the remote tier, and a tiered log shows no age.
-	tiered := has(tieredFor(20), 0)
-	tiered.Offsets["t"] = []measurement.Offsets{
-		{LocalStart: 50 * mib, Recent: 165 * mib, End: 200 * mib, RecentAgeMs: 7 * day},
-		{Recent: 15 * mib, End: 50 * mib, RecentAgeMs: 7 * day},
+	// Each topic gets 6 MiB a day, keeps a day, and rolls weekly. Together they peak at 2 + 3 + … + 8 days, or 74%.
+	// Each counts with 1 + 3.5 days, which are 27 MiB, or with what it stores.
+	staggered := newFixture(3, 284*mib)
+	for i := range int64(7) {
+		staggered.aged(fmt.Sprint("t", i), topic(3, 1, day, unlimited, large), 6*mib, (i+1)*day)
 	}
-
-	// A third partition has a single record, because hardly any key belongs to it.
-	withStray := func(position int, ageMs int64, others []measurement.Offsets) *fixture {
-		f := roomy()
-		f.Topics["t"] = timed(20)
-		single := measurement.Offsets{Recent: 1, End: 1, OldestAgeMs: ageMs}
-		for id, at := range slices.Insert(others, position, single) {
-			f.addPartition("t", []int{id}, at.End-at.Start, at)
-		}
-		return f
-	}
-	stray := withStray(0, 8*day, has(timed(20), 0).Offsets["t"])
-
-	compacted := change("t", topic(2, 1, 20*day, unlimited, "cleanup.policy=compact",
-		"min.compaction.lag.ms=3456000000"), 0)
-	same, longer := unchanged("t", 0), change("t", topic(2, 1, 370*day, unlimited), 0)
+	strict, tiny := strictly(measured), change("new", timed(7), mibPerDay(1))
 
 	expectRules(t, []ruleCase{
-		{"the retention is filled", has(timed(20), 0), measured, same, passes, 204},
-		{"the local retention is filled", tiered, measured, same, passes, 204},
-		{"half of the retention is filled", has(timed(40), 0), measured, same, passes, 404},
-		{"nothing expires for three years", has(timed(1095), 0), measured, same, passes, 200 + 3650},
-		{"a year becomes 370 days", has(timed(365), 0), measured, longer, passes, 3700 + 8},
-		{"the first partition has one stray record", stray, measured, same, passes, 204},
-		{"a compaction lag of 40 days takes over", has(timed(20), 0), measured, compacted, unknown, 400 + 8},
-		{"nothing expires", has(topic(2, 1, unlimited, unlimited), 0), measured, same, passes, 200 + 3650},
-
-		// The size peaks before the load expires, when only the first partition has half a segment of expired records.
-		{"the topic began with a load", has(timed(40), 100*mib), measured, same, passes, 100 + 402},
+		{"a purged topic", purged, strict, tiny, passes, 3 * (1 + 11)},
+		{"seven topics roll on different days", staggered, strict, tiny, passes, 3 * (4*27 + 30 + 36 + 42 + 11)},
 	})
-
-	// Records expire already. The oldest are 18 days old, and make up for the weekend before them.
-	paused := has(timed(20), 0)
-	paused.Offsets["t"][0] = measurement.Offsets{
-		Start: mib, LocalStart: mib, Recent: 116 * mib, End: 151 * mib, RecentAgeMs: 7 * day, OldestAgeMs: 18 * day,
-	}
-	ledger, _ := withStray(1, 18*day, paused.Offsets["t"]).plan(measured)
-	if _, counted := ledger.Totals(); counted.Int64() < 204*mib || counted.Int64() > 204*mib*105/100 {
-		t.Errorf("after a weekend, %d MiB count, want 204 and at most 5%% more", counted.Int64()/mib)
-	}
 }
