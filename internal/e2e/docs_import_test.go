@@ -121,3 +121,33 @@ func TestDocs_ImportRecipeReadsEveryKeyOfItsFile(t *testing.T) {
 		"deletion_protection: false")
 	w.Destroy(tftest.Success)
 }
+
+// YAML reads each of these mistakes as a key without a value, which would leave the topic with its default.
+func TestDocs_RecipesRejectASettingWithoutAValue(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+
+	guide := tftest.WithProvider(t, plainKafka(fake))
+	guide.Write(blockWith(docs("guides/import.md"), "topics.yaml"))
+	teams := newFleet(t, fake)
+	teams.shell(tftest.Success, "terraform init")
+	teams.Env["TF_WORKSPACE"] = "orders"
+
+	const entry = "orders.a:\n  partitions: 1\n  replication_factor: 1\n  "
+	for name, mistake := range map[string]string{
+		"no space after the colon": "config: {retention.ms:-1}",
+		"a comma in a value":       "config: {cleanup.policy: compact,delete}",
+		"an equals sign":           "config: {retention.ms=-1}",
+		"a value in a comment":     "config:\n    retention.ms: # -1",
+	} {
+		t.Run(name, func(t *testing.T) {
+			for file, w := range map[string]*tftest.Workspace{
+				"topics.yaml": guide.For(t), "teams/orders.yaml": teams.For(t),
+			} {
+				w.WriteFiles(map[string]string{file: entry + mistake})
+				w.Plan(tftest.Failure).Contains(t, "orders.a", "on a line of its own, as name: value.")
+			}
+		})
+	}
+}
