@@ -39,8 +39,8 @@ func moverFrom[K objectKey, Source any](
 		}
 		if err != nil {
 			resp.Diagnostics.AddError("Cannot move the resource",
-				"Use a removed block and an import instead. The state of "+sourceType+" is invalid: "+
-					""+problem.Sentence(err))
+				"Use a removed block that has destroy = false and an import block instead. The state of "+
+					sourceType+" is invalid: "+problem.Sentence(err))
 			return
 		}
 
