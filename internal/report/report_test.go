@@ -167,6 +167,7 @@ func TestMarkdown_FirstLineIsEnoughToDecide(t *testing.T) {
 		{report.Plan{Topics: one, Storage: on(fill{After: 851})}, "to 86% (limit 85%)"},
 		{report.Plan{Topics: one, Storage: standing(storagelimit.Above)}, "storage is above the limit.**"},
 		{report.Plan{Topics: one, Storage: standing(storagelimit.AboveUntilFreed)}, "until Kafka has freed"},
+		{report.Plan{Topics: one, Storage: standing(storagelimit.AboveUntilFreed)}, "only deletes whole segments"},
 		{report.Plan{Topics: one, Storage: standing(storagelimit.ExpectedAbove)}, "is expected to exceed the limit.**"},
 		{report.Plan{Topics: one, Storage: standing(storagelimit.NoLongerExpectedAbove)}, "ends a forecast excess.**"},
 		{report.Plan{Topics: one, Storage: on(fill{Before: 800}, fill{After: 600})}, "disk goes from 80% to 60%"},
