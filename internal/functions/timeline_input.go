@@ -35,10 +35,10 @@ var TimelineInputs = []string{
 // TimelineError reports an invalid input.
 type TimelineError struct {
 	Input  string
-	reason error
+	reason error // its text begins with the input's name
 }
 
-func (e *TimelineError) Error() string { return fmt.Sprintf("%s: %v", e.Input, e.reason) }
+func (e *TimelineError) Error() string { return e.reason.Error() }
 
 func (e *TimelineError) Unwrap() error { return e.reason }
 
@@ -68,7 +68,15 @@ type timelineReader struct {
 	err        error
 }
 
+// fail records the first error, and puts the name of its input before it.
 func (r *timelineReader) fail(input string, err error) {
+	if err != nil {
+		r.failNamed(input, fmt.Errorf("%s: %w", input, err))
+	}
+}
+
+// failNamed is like fail for an error that already names its input.
+func (r *timelineReader) failNamed(input string, err error) {
 	if r.err == nil && err != nil {
 		r.err = &TimelineError{input, err}
 	}
@@ -176,7 +184,7 @@ func (r *timelineReader) platform(provider platform.Platform) platform.Platform 
 // settings applies the config input to the given settings.
 func (r *timelineReader) settings(base topicconfig.Settings) topicconfig.Settings {
 	config, err := settingsArgument("config", r.attributes["config"], retention.Keys())
-	r.fail("config", err)
+	r.failNamed("config", err)
 	if invalid := config.Validate(); len(invalid) > 0 {
 		r.fail("config", invalid[0])
 	}
@@ -224,7 +232,7 @@ func (r *timelineReader) isSet(name string) bool { return !tfvalue.IsNull(r.attr
 
 func (r *timelineReader) text(name, fallback string) string {
 	text, given, err := stringOf(name, r.attributes[name])
-	r.fail(name, err)
+	r.failNamed(name, err)
 	if !given {
 		return fallback
 	}

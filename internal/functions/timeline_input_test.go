@@ -60,6 +60,8 @@ func TestReadTimeline_RejectsInvalidInputs(t *testing.T) {
 		{"disk_used_percent", "write 85", inputs{"disk_used_percent": text("0.85"), "platform": text("apsaramq")}},
 		{"disk_used_percent", "at least 0", inputs{"disk_used_percent": text("-0.5"), "platform": text("apsaramq")}},
 		{"disk_used_percent", "at least 0", inputs{"disk_used_percent": text("NaN"), "platform": text("apsaramq")}},
+		{"config", "must be a map", inputs{"config": text("retention.ms=1")}},
+		{"partitions", "must be a string, a number", inputs{"partitions": config("a", "1")}},
 		{"horizon", "unknown argument", inputs{"horizon": text("30d")}},
 	} {
 		all := inputs{"throughput_bytes_per_second": integer(1000)}
@@ -68,6 +70,11 @@ func TestReadTimeline_RejectsInvalidInputs(t *testing.T) {
 		var rejected *TimelineError
 		if !errors.As(err, &rejected) || rejected.Input != tt.input || !strings.Contains(err.Error(), tt.wantText) {
 			t.Errorf("%v: got %v, want %s rejected with %q", tt.inputs, err, tt.input, tt.wantText)
+		}
+
+		rest, isNamed := strings.CutPrefix(fmt.Sprint(err), tt.input)
+		if !isNamed || strings.HasPrefix(rest, ": "+tt.input) {
+			t.Errorf("%q does not begin with one %s", err, tt.input)
 		}
 	}
 }
