@@ -20,7 +20,7 @@ jobs:
         include:
           - { package: e2e, cases: 60 }
           - { package: accounts, cases: 126 }
-          - { package: storagelimit, cases: 5000 }
+          - { package: storagelimit, cases: 5000 } # without -short, the sweep always plays 20,000
     env:
       KAFKASTORAGE_CASES: ${{ matrix.cases }}
     steps:
