@@ -12,6 +12,32 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
+// This is the example at the top of added_partitions.go. Its segments are too small to matter.
+func TestAddedPartitions_Example(t *testing.T) {
+	t.Parallel()
+	const old, stays, added, arrives = 720*4 + 10*2, 1450, 10 * 2, 365 * 2
+	const leaves = (old - stays) / 2
+
+	for _, test := range []struct {
+		name    string
+		brokers []int // of the old and the added partition
+		want    int64 // MiB on broker 0
+	}{
+		{"the old partition alone", []int{0, 1}, old},
+		{"the added partition alone", []int{1, 0}, added + arrives},
+		{"both on one disk", []int{0, 0}, old + added + arrives - leaves},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			f := roomy().withLogs(topic(2, 1, 730*day, unlimited, "segment.bytes=1024"), test.brokers,
+				steadyFor(730, old, 2), steadyFor(10, added, 2))
+
+			if got := f.health(measured).Brokers[0].ExpectedBytes / mib; got != test.want {
+				t.Errorf("%d MiB count, want %d", got, test.want)
+			}
+		})
+	}
+}
+
 // The topic has got 10 MiB a day for 20 days. Ten days ago, a second partition took over half of that.
 func TestBooking_TrafficCountsOnceAfterPartitionsWereAdded(t *testing.T) {
 	t.Parallel()

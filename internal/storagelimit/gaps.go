@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
@@ -284,51 +283,4 @@ func (l *Ledger) hidden(gap Gap, prefix string, matches func(name string) bool) 
 		which, readable(bytes))
 	gap.Fix = l.cluster.Principal.Grant(prefix+"*", "Describe", "DescribeConfigs")
 	return []Gap{gap}
-}
-
-// groupBy collects the items that have the same key. The groups are in the order of their first items.
-func groupBy[T any, K comparable](items []T, keyOf func(T) K) (groups [][]T) {
-	positions := map[K]int{}
-	for _, item := range items {
-		key := keyOf(item)
-		if _, isKnown := positions[key]; !isKnown {
-			positions[key], groups = len(groups), append(groups, nil)
-		}
-		groups[positions[key]] = append(groups[positions[key]], item)
-	}
-	return groups
-}
-
-func andMore(count int) string {
-	if count == 0 {
-		return ""
-	}
-	return fmt.Sprintf(" (and %d more)", count)
-}
-
-// nameBrokers returns "broker 1" or "brokers 1, 2 and 3".
-func nameBrokers(ids []int64) string {
-	if len(ids) == 1 {
-		return fmt.Sprint("broker ", ids[0])
-	}
-
-	var numbers []string
-	for _, id := range ids {
-		numbers = append(numbers, fmt.Sprint(id))
-	}
-	return "brokers " + enumerate(numbers)
-}
-
-// enumerate joins the first few items with commas and "and".
-func enumerate(items []string) string {
-	const shown = 6
-	if more := len(items) - shown + 1; more > 1 {
-		items = append(items[:shown-1:shown-1], fmt.Sprint(more, " more"))
-	}
-
-	last := len(items) - 1
-	if last == 0 {
-		return items[0]
-	}
-	return strings.Join(items[:last], ", ") + " and " + items[last]
 }
