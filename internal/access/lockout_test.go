@@ -32,7 +32,10 @@ func TestLockOut_OnlyConcernsPermissionsThatTheCallerHad(t *testing.T) {
 			alter + "; b describe cluster", alter + "; b describe cluster; !b describe cluster", "",
 		},
 	} {
-		expect(t, test.name, test.caller.CheckLockOut(parse(test.before), parse(test.after), test.fallback), test.want)
+		t.Run(test.name, func(t *testing.T) {
+			got := test.caller.CheckLockOut(parse(test.before), parse(test.after), test.fallback)
+			expect(t, test.name, got, test.want)
+		})
 	}
 }
 

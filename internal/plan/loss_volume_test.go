@@ -45,11 +45,13 @@ func TestLoss_AmountOnlyClaimsWhatTheEvidenceShows(t *testing.T) {
 		{"all records expire anyway", "", shorter + smaller, even, list(expired, expired, expired), 12 * gib, 3000},
 		{"a size limit without any evidence", "", smaller, nil, nil, 0, 0},
 	} {
-		evidence := plan.Evidence{Stored: measurement.Stored{Partitions: test.sizes}, Offsets: test.offsets}
-		want := plan.LossAmount{IsChecked: true, IsPossible: true, Bytes: test.bytes, Records: test.records}
-		if got := lossOf(test.kept, test.kept+test.added).Amount(evidence); got != want {
-			t.Errorf("%s: %+v, want %+v", test.name, got, want)
-		}
+		t.Run(test.name, func(t *testing.T) {
+			evidence := plan.Evidence{Stored: measurement.Stored{Partitions: test.sizes}, Offsets: test.offsets}
+			want := plan.LossAmount{IsChecked: true, IsPossible: true, Bytes: test.bytes, Records: test.records}
+			if got := lossOf(test.kept, test.kept+test.added).Amount(evidence); got != want {
+				t.Errorf("%+v, want %+v", got, want)
+			}
+		})
 	}
 }
 
@@ -66,19 +68,21 @@ func TestDeletion_NamesItsOnlyConsumerGroup(t *testing.T) {
 		{"it has read everything", 1000, 1000, true, "is consuming this topic."},
 		{"it has stopped early", 1000, 400, false, "has not read up to 600 of these records."},
 	} {
-		committed := map[int32]int64{0: test.committed}
-		group := measurement.Group{Name: "billing", Committed: committed, Consuming: test.isConsuming}
-		got := cluster(map[string]topicconfig.Settings{"t": nil}).Deletion("t").Warn(plan.Evidence{
-			Offsets:   []measurement.Offsets{{End: test.records}, {}, {}},
-			Consumers: measurement.Consumers{Groups: []measurement.Group{group}},
-		})
+		t.Run(test.name, func(t *testing.T) {
+			committed := map[int32]int64{0: test.committed}
+			group := measurement.Group{Name: "billing", Committed: committed, Consuming: test.isConsuming}
+			got := cluster(map[string]topicconfig.Settings{"t": nil}).Deletion("t").Warn(plan.Evidence{
+				Offsets:   []measurement.Offsets{{End: test.records}, {}, {}},
+				Consumers: measurement.Consumers{Groups: []measurement.Group{group}},
+			})
 
-		if test.want == "" && len(got) == 0 {
-			continue
-		}
-		if test.want == "" || len(got) != 1 || !strings.Contains(got[0].Detail, `group "billing" `+test.want) ||
-			strings.Count(got[0].Detail, "group") != 1 {
-			t.Errorf("%s: %+v", test.name, got)
-		}
+			if test.want == "" && len(got) == 0 {
+				return
+			}
+			if test.want == "" || len(got) != 1 || !strings.Contains(got[0].Detail, `group "billing" `+test.want) ||
+				strings.Count(got[0].Detail, "group") != 1 {
+				t.Errorf("%+v", got)
+			}
+		})
 	}
 }

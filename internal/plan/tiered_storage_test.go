@@ -23,11 +23,11 @@ const (
 )
 
 // expectRequest compares a request with the settings that it should set, and with those that it should remove.
-func expectRequest(t *testing.T, name string, got topicconfig.Alteration, sets, removes string) {
+func expectRequest(t *testing.T, got topicconfig.Alteration, sets, removes string) {
 	t.Helper()
 	removed := slices.Sorted(slices.Values(got.Remove))
 	if !maps.Equal(got.Set, settingsOf(sets)) || !slices.Equal(removed, settingsOf(removes).Keys()) {
-		t.Errorf("%s: %+v, want to set %q and to remove %q", name, got, sets, removes)
+		t.Errorf("%+v, want to set %q and to remove %q", got, sets, removes)
 	}
 }
 
@@ -51,14 +51,16 @@ func TestDiff_ConfigOnlyManagesTieringWhileItListsTheSwitch(t *testing.T) {
 		{"config takes over with its own value", on + localDay, "", on + localHour, on + localHour, ""},
 		{"config takes over and drops its value", on, localDay, on, on, localDay},
 	} {
-		c := cluster(map[string]topicconfig.Settings{"t": settingsOf(test.unlisted + test.before)})
-		before := topicConfig("t", 3, 2, settingsOf(test.before))
-		change := c.Diff(&before, topicConfig("t", 3, 2, settingsOf(test.after)))
+		t.Run(test.name, func(t *testing.T) {
+			c := cluster(map[string]topicconfig.Settings{"t": settingsOf(test.unlisted + test.before)})
+			before := topicConfig("t", 3, 2, settingsOf(test.before))
+			change := c.Diff(&before, topicConfig("t", 3, 2, settingsOf(test.after)))
 
-		expectRequest(t, test.name, change.Settings, test.sets, test.removes)
-		if change.Empty() != (test.before == test.after) {
-			t.Errorf("%s: the change is empty: %t", test.name, change.Empty())
-		}
+			expectRequest(t, change.Settings, test.sets, test.removes)
+			if change.Empty() != (test.before == test.after) {
+				t.Errorf("the change is empty: %t", change.Empty())
+			}
+		})
 	}
 }
 
@@ -82,10 +84,13 @@ func TestDiff_DeletionFlagOnlyAccompaniesADisabling(t *testing.T) {
 		{"enabled again, and config drops the flag", "", off + flag, on, false, on, flag},
 		{"enabled again, and config keeps the flag", "", off + flag, on + flag, false, on, ""},
 	} {
-		c := cluster(map[string]topicconfig.Settings{"t": settingsOf(test.unlisted + test.before)})
-		before, after := topicConfig("t", 3, 2, settingsOf(test.before)), topicConfig("t", 3, 2, settingsOf(test.after))
-		after.MayDeleteRemote = test.hasConsent
-		expectRequest(t, test.name, c.Diff(&before, after).Settings, test.sets, test.removes)
+		t.Run(test.name, func(t *testing.T) {
+			c := cluster(map[string]topicconfig.Settings{"t": settingsOf(test.unlisted + test.before)})
+			before := topicConfig("t", 3, 2, settingsOf(test.before))
+			after := topicConfig("t", 3, 2, settingsOf(test.after))
+			after.MayDeleteRemote = test.hasConsent
+			expectRequest(t, c.Diff(&before, after).Settings, test.sets, test.removes)
+		})
 	}
 }
 
@@ -98,12 +103,14 @@ func TestDiffTieredStorage_LeavesTheFlagOfTheTopicsOwner(t *testing.T) {
 		{"the owner has set the flag", flag, "", on, on, ""},
 		{"the owner sets the flag in the same apply", off, flag, on, on, ""},
 	} {
-		c := cluster(map[string]topicconfig.Settings{"t": settingsOf(test.before)})
-		live := c.With(c.Topics["t"], topicconfig.Alteration{Set: settingsOf(test.meanwhile)})
-		prior := settingsOf(strings.TrimSuffix(test.before, flag))
+		t.Run(test.name, func(t *testing.T) {
+			c := cluster(map[string]topicconfig.Settings{"t": settingsOf(test.before)})
+			live := c.With(c.Topics["t"], topicconfig.Alteration{Set: settingsOf(test.meanwhile)})
+			prior := settingsOf(strings.TrimSuffix(test.before, flag))
 
-		got := c.DiffTieredStorage("t", live, prior, settingsOf(test.after), nil, true)
-		expectRequest(t, test.name, got.Settings, test.sets, test.removes)
+			got := c.DiffTieredStorage("t", live, prior, settingsOf(test.after), nil, true)
+			expectRequest(t, got.Settings, test.sets, test.removes)
+		})
 	}
 }
 
@@ -122,14 +129,16 @@ func TestCheck_DisablingTieredStorageNeedsConsent(t *testing.T) {
 		{"the argument, with the wrong platform", platform.MSKExpress, "", true, true},
 		{"a flag with which Kafka rejects it", platform.Kafka, "remote.log.delete.on.disable=false", true, false},
 	} {
-		before := topicConfig("t", 3, 2, settingsOf(tieringOn))
-		after := topicConfig("t", 3, 2, settingsOf(tieringOff+test.listed))
-		c := cluster(map[string]topicconfig.Settings{"t": before.Settings})
-		c.Platform, after.MayDeleteRemote = test.on, test.hasArgument
+		t.Run(test.name, func(t *testing.T) {
+			before := topicConfig("t", 3, 2, settingsOf(tieringOn))
+			after := topicConfig("t", 3, 2, settingsOf(tieringOff+test.listed))
+			c := cluster(map[string]topicconfig.Settings{"t": before.Settings})
+			c.Platform, after.MayDeleteRemote = test.on, test.hasArgument
 
-		if got := c.Check(c.Diff(&before, after)); problem.HasError(got) == test.passes {
-			t.Errorf("%s: %+v", test.name, got)
-		}
+			if got := c.Check(c.Diff(&before, after)); problem.HasError(got) == test.passes {
+				t.Errorf("%+v", got)
+			}
+		})
 	}
 }
 
@@ -154,12 +163,15 @@ func TestCheckTieredStorage_JudgesThePlannedTopic(t *testing.T) {
 		{"tiering ends without consent", new(c.Diff(&before, month)), tieringOff, false},
 		{"a replacement has no remote data", new(c.Diff(nil, month)), tieringOff, true},
 	} {
-		tiers := plan.TieredStorageChange{
-			Settings: topicconfig.Alteration{Set: settingsOf(test.sets)}, Unknown: map[string]bool{},
-		}
-		if got := c.CheckTieredStorage("t", c.Topics["t"], test.topic, tiers); problem.HasError(got) == test.passes {
-			t.Errorf("%s: %+v", test.name, got)
-		}
+		t.Run(test.name, func(t *testing.T) {
+			tiers := plan.TieredStorageChange{
+				Settings: topicconfig.Alteration{Set: settingsOf(test.sets)}, Unknown: map[string]bool{},
+			}
+			got := c.CheckTieredStorage("t", c.Topics["t"], test.topic, tiers)
+			if problem.HasError(got) == test.passes {
+				t.Errorf("%+v", got)
+			}
+		})
 	}
 }
 
@@ -187,9 +199,11 @@ func TestStates_CoverBothOrdersOfAnApply(t *testing.T) {
 		{"a new topic", c.Diff(nil, topicConfig("new", 6, 2, nil)), "6, 6 tiered", "6 tiered"},
 		{"an unknown value", unknown, "", "3 tiered"},
 	} {
-		withTopic, withTiers := c.States(test.topic.After.Name, &test.topic, &tiers)
-		if describe(withTopic) != test.withTopic || describe(withTiers) != test.withTiers {
-			t.Errorf("%s: %q and %q", test.name, describe(withTopic), describe(withTiers))
-		}
+		t.Run(test.name, func(t *testing.T) {
+			withTopic, withTiers := c.States(test.topic.After.Name, &test.topic, &tiers)
+			if describe(withTopic) != test.withTopic || describe(withTiers) != test.withTiers {
+				t.Errorf("%q and %q", describe(withTopic), describe(withTiers))
+			}
+		})
 	}
 }

@@ -42,11 +42,13 @@ func TestForecast_WhenTheFirstSegmentRollsAndIsDeleted(t *testing.T) {
 			}, expiry, expiry,
 		},
 	} {
-		test.scenario.BytesPerSecond = kib
-		when := retention.Forecast(test.scenario).Segments[0].When
-		if when[retention.Rolled] != test.rolled || when[retention.DeletedLocally] != test.deleted {
-			t.Errorf("%s: rolled %+v, deleted %+v", test.name, when[retention.Rolled], when[retention.DeletedLocally])
-		}
+		t.Run(test.name, func(t *testing.T) {
+			test.scenario.BytesPerSecond = kib
+			when := retention.Forecast(test.scenario).Segments[0].When
+			if when[retention.Rolled] != test.rolled || when[retention.DeletedLocally] != test.deleted {
+				t.Errorf("rolled %+v, deleted %+v", when[retention.Rolled], when[retention.DeletedLocally])
+			}
+		})
 	}
 }
 

@@ -77,17 +77,17 @@ func TestBooking_TrafficCountsOnceAfterPartitionsWereAdded(t *testing.T) {
 	same, longer := unchanged("t", 0), change("t", topic(2, 1, 370*day, unlimited), 0)
 
 	expectRules(t, []ruleCase{
-		{"the retention is filled", has(timed(20), 0), measured, same, passes, 204},
-		{"the local retention is filled", tiered, measured, same, passes, 204},
-		{"half of the retention is filled", has(timed(40), 0), measured, same, passes, 404},
-		{"nothing expires for three years", has(timed(1095), 0), measured, same, passes, 200 + 3650},
-		{"a year becomes 370 days", has(timed(365), 0), measured, longer, passes, 3700 + 8},
-		{"the first partition has one stray record", stray, measured, same, passes, 204},
-		{"a compaction lag of 40 days takes over", has(timed(20), 0), measured, compacted, unknown, 400 + 8},
-		{"nothing expires", has(topic(2, 1, unlimited, unlimited), 0), measured, same, passes, 200 + 3650},
+		{"the retention is filled", has(timed(20), 0), measured, same, passes, 20*10 + 2*2},
+		{"the local retention is filled", tiered, measured, same, passes, 20*10 + 2*2},
+		{"half of the retention is filled", has(timed(40), 0), measured, same, passes, 40*10 + 2*2},
+		{"nothing expires for three years", has(timed(1095), 0), measured, same, passes, (20 + 365) * 10},
+		{"a year becomes 370 days", has(timed(365), 0), measured, longer, passes, 370*10 + 2*4},
+		{"the first partition has one stray record", stray, measured, same, passes, 20*10 + 2*2},
+		{"a compaction lag of 40 days takes over", has(timed(20), 0), measured, compacted, unknown, 40*10 + 2*4},
+		{"nothing expires", has(topic(2, 1, unlimited, unlimited), 0), measured, same, passes, (20 + 365) * 10},
 
 		// The size peaks before the load expires, when only the first partition has half a segment of expired records.
-		{"the topic began with a load", has(timed(40), 100*mib), measured, same, passes, 100 + 402},
+		{"the topic began with a load", has(timed(40), 100*mib), measured, same, passes, 100 + 40*10 + 2},
 	})
 
 	// Records expire already. The oldest are 18 days old, and make up for the weekend before them.

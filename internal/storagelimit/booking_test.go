@@ -28,13 +28,15 @@ type ruleCase struct {
 func expectRules(t *testing.T, cases []ruleCase) {
 	t.Helper()
 	for _, c := range cases {
-		ledger, problems := c.cluster.plan(c.settings, c.planned)
-		if got, _ := verdict(problems); got != c.want || len(problems) > 1 {
-			t.Errorf("%s: want only %q, got %+v", c.name, c.want, problems)
-		}
-		if _, counted := ledger.Totals(); counted.Int64()/mib != c.counted {
-			t.Errorf("%s: %d MiB count, want %d", c.name, counted.Int64()/mib, c.counted)
-		}
+		t.Run(c.name, func(t *testing.T) {
+			ledger, problems := c.cluster.plan(c.settings, c.planned)
+			if got, _ := verdict(problems); got != c.want || len(problems) > 1 {
+				t.Errorf("want only %q, got %+v", c.want, problems)
+			}
+			if _, counted := ledger.Totals(); counted.Int64()/mib != c.counted {
+				t.Errorf("%d MiB count, want %d", counted.Int64()/mib, c.counted)
+			}
+		})
 	}
 }
 
@@ -77,16 +79,16 @@ func TestBooking_HigherDeclaredRateAtMostWarns(t *testing.T) {
 	service := small().on(platform.EventStreams).with("t", sized(3, 1, 296), 0, 0)
 
 	expectRules(t, []ruleCase{
-		{"it fits", unused(small()), measured, raisesRate(mibPerDay(10)), passes, 3 * 72},
-		{"the disks are almost full", almostFull, measured, raisesRate(mibPerDay(10)), warned, 3 * (290 + 72)},
-		{"it exceeds a reserved budget", unused(roomy()), reserved, raisesRate(mibPerDay(40)), warned, 3 * 282},
-		{"it is below the measured rate", overflowing, measured, raisesRate(mibPerDay(5)), passes, 3 * 302},
-		{"the size limit has just been lowered", capped, measured, raisesRate(mibPerDay(11)), passes, 3 * 270},
-		{"Event Streams counts no rates", service, reserved, raisesRate(mibPerDay(10)), passes, 3 * 300},
+		{"it fits", unused(small()), measured, raisesRate(mibPerDay(10)), passes, 3 * (7*10 + 2)},
+		{"the disks are almost full", almostFull, measured, raisesRate(mibPerDay(10)), warned, 3 * (290 + 7*10 + 2)},
+		{"it exceeds a reserved budget", unused(roomy()), reserved, raisesRate(mibPerDay(40)), warned, 3 * (7*40 + 2)},
+		{"it is below the measured rate", overflowing, measured, raisesRate(mibPerDay(5)), passes, 3 * (30*10 + 2)},
+		{"the size limit has just been lowered", capped, measured, raisesRate(mibPerDay(11)), passes, 3 * 27 * 10},
+		{"Event Streams counts no rates", service, reserved, raisesRate(mibPerDay(10)), passes, 3 * (296 + 4)},
 	})
 }
 
-// The new topic needs 3 × 74 MiB, so it does not fit beside 3 × 200 MiB.
+// The new topic needs 7 × 10 + 4 = 74 MiB in each of its three partitions, so it does not fit beside 3 × 200 MiB.
 func TestBooking_WhichTopicsABudgetCounts(t *testing.T) {
 	t.Parallel()
 	beside := func(name string) *fixture { return roomy().idle(name, timed(7), 200*mib) }
@@ -95,15 +97,15 @@ func TestBooking_WhichTopicsABudgetCounts(t *testing.T) {
 	planned := change("t", timed(7), mibPerDay(10))
 
 	expectRules(t, []ruleCase{
-		{"a topic that cannot be described", hidden, measuredBudget, planned, rejected, 822},
+		{"a topic that cannot be described", hidden, measuredBudget, planned, rejected, 3 * (200 + 74)},
 		{
 			"a broker still has a deleted topic of that name",
-			hidden, reserved, change("other", sized(1, 1, 896), 0), rejected, 900,
+			hidden, reserved, change("other", sized(1, 1, 896), 0), rejected, 896 + 4,
 		},
-		{"another team's topic", beside("other").ofTeam(), measuredBudget, planned, passes, 222},
-		{"another team's reservation", reservesADisk, reserved, planned, passes, 222},
-		{"an internal topic, measured", beside("__log"), measuredBudget, planned, rejected, 822},
-		{"an internal topic, reserved", beside("__log"), reserved, planned, passes, 222},
+		{"another team's topic", beside("other").ofTeam(), measuredBudget, planned, passes, 3 * 74},
+		{"another team's reservation", reservesADisk, reserved, planned, passes, 3 * 74},
+		{"an internal topic, measured", beside("__log"), measuredBudget, planned, rejected, 3 * (200 + 74)},
+		{"an internal topic, reserved", beside("__log"), reserved, planned, passes, 3 * 74},
 	})
 }
 
@@ -128,12 +130,15 @@ func TestBooking_WhichTopicsNeedASizeLimit(t *testing.T) {
 		{"outside the prefix", roomy().ofTeam(), reserved, change("other", timed(7), 0), passes, 0},
 		{"enforcement is off", roomy(), off, change("t", timed(7), 0), passes, 0},
 		{"Express counts no rates", express(), reserved, change("t", timed(7), 100), unbounded, 0},
-		{"the limit is removed at an unknown rate", limited, reserved, change("t", timed(7), 0), unbounded, 300},
+		{
+			"the limit is removed at an unknown rate",
+			limited, reserved, change("t", timed(7), 0), unbounded, 3 * (96 + 4),
+		},
 		{"kept forever until it is tiered", roomy(), capacity(30*gib, 85), archive, unbounded, 3007},
 		{"strict, with a flat reservation", roomy(), strictly(capacity(30*gib, 85)), compacted, passes, 3 * 1024},
 		{"strict, with only a partition limit", roomy(), strictly(tenPartitions), change("t", timed(7), 0), passes, 0},
 		{"strict, replaced and then tiered", unused(roomy()), strictly(measured), untilTiered, undeclared, 0},
-		{"a replacement within the budget", limited, reserved, tainted(sized(3, 1, 96)), passes, 300},
+		{"a replacement within the budget", limited, reserved, tainted(sized(3, 1, 96)), passes, 3 * (96 + 4)},
 
 		// A first size limit counts from the next plan on.
 		{"a first limit that fits on Express", unused(express()), reserved, first, passes, 0},
@@ -166,12 +171,12 @@ func TestBooking_WhichDisksAreJudged(t *testing.T) {
 	wide := small().with("t", sized(6, 1, 6), 0, 0)
 
 	expectRules(t, []ruleCase{
-		{"old brokers each have a third of the capacity", beforeKafka33(), reserved, large, rejected, 500},
-		{"a team's budget is not their size", beforeKafka33().ofTeam(), reserved, large, passes, 500},
-		{"a silent broker decides nothing", oneIsSilent, reserved, large, passes, 500},
+		{"old brokers each have a third of the capacity", beforeKafka33(), reserved, large, rejected, 496 + 4},
+		{"a team's budget is not their size", beforeKafka33().ofTeam(), reserved, large, passes, 496 + 4},
+		{"a silent broker decides nothing", oneIsSilent, reserved, large, passes, 496 + 4},
 		{"a guess outside the prefix", busy, reserved, change("other", timed(7), 0), rejected, 0},
-		{"a partition has room elsewhere", oneIsFull, strictly(measured), single, passes, 25},
-		{"dropped partitions get no replicas", wide, threeEach, tainted(sized(1, 3, 6)), passes, 60},
+		{"a partition has room elsewhere", oneIsFull, strictly(measured), single, passes, 7*3 + 4},
+		{"dropped partitions get no replicas", wide, threeEach, tainted(sized(1, 3, 6)), passes, 6 * (6 + 4)},
 	})
 }
 
@@ -187,16 +192,16 @@ func TestBooking_WhatStopsAnApplyHalfway(t *testing.T) {
 		placed("t", topic(1, 1, 7*day, unlimited), 40*mib, 0).resize(1, 300*mib, 230*mib)
 
 	expectRules(t, []ruleCase{
-		{"a measured budget is above its limit", applying(roomy()), measuredBudget, weekAt(40), warned, 3 * 284},
-		{"a measured budget is full", applying(roomy()), measuredBudget, weekAt(50), rejected, 3 * 354},
-		{"the topic reserves nothing", overbooked, reserved, weekAt(10), warned, 900 + 3*74},
+		{"a measured budget is above its limit", applying(roomy()), measuredBudget, weekAt(40), warned, 3 * (7*40 + 4)},
+		{"a measured budget is full", applying(roomy()), measuredBudget, weekAt(50), rejected, 3 * (7*50 + 4)},
+		{"the topic reserves nothing", overbooked, reserved, weekAt(10), warned, 3*(296+4) + 3*(7*10+4)},
 		{
 			"it adds nothing to the full disk",
-			copying, measured, change("t", topic(1, 2, 7*day, unlimited), 0), warned, 382,
+			copying, measured, change("t", topic(1, 2, 7*day, unlimited), 0), warned, 30*10 + 2 + 2*40,
 		},
 		{
 			"strict, and offsets have become unreadable",
-			unread, strictly(measured), change("t", timed(9), 0), unknown, 30,
+			unread, strictly(measured), change("t", timed(9), 0), unknown, 3 * 10,
 		},
 	})
 }
@@ -241,16 +246,28 @@ func TestBooking_ExpectedSizeOfAChangedTopic(t *testing.T) {
 	largeSegments := topic(3, 1, 7*day, unlimited, "segment.bytes=1073741824")
 
 	expectRules(t, []ruleCase{
-		{"three weeks have weekends", weekdays, measured, to(timed(21)), passes, 3 * 214},
-		{"longer, beside a load", loaded, measured, to(limited(30, 400)), passes, 3 * (304 + 70)},
-		{"a higher size limit, beside a load", loaded, measured, to(limited(20, 500)), passes, 3 * (204 + 70)},
-		{"a replacement loses the load", loaded, measured, tainted(limited(30, 400)), passes, 3 * 304},
-		{"shorter, before the traffic begins", unused, measured, change("t", timed(7), mibPerDay(10)), passes, 3 * 72},
-		{"a shorter compaction lag, likewise", lagging, measured, change("t", lag(7), mibPerDay(10)), passes, 3 * 72},
-		{"forever, in more partitions", steady, measured, to(topic(6, 1, unlimited, unlimited)), passes, 3 * 465},
-		{"more partitions beside full ones", filled, measured, to(sized(6, 1, 100)), passes, 3*100 + 3*104},
-		{"a first retention, and a second replica", keys, measured, to(policy(2, "compact,delete")), rejected, 6 * 140},
-		{"the total retention also ends the local one", outdated, measured, unchanged("t", 0), passes, 3 * 72},
+		{"three weeks have weekends", weekdays, measured, to(timed(21)), passes, 3 * (21*10 + 4)},
+		{"longer, beside a load", loaded, measured, to(limited(30, 400)), passes, 3 * (30*10 + 4 + 70)},
+		{"a higher size limit, beside a load", loaded, measured, to(limited(20, 500)), passes, 3 * (20*10 + 4 + 70)},
+		{"a replacement loses the load", loaded, measured, tainted(limited(30, 400)), passes, 3 * (30*10 + 4)},
+		{
+			"shorter, before the traffic begins",
+			unused, measured, change("t", timed(7), mibPerDay(10)), passes, 3 * (7*10 + 2),
+		},
+		{
+			"a shorter compaction lag, likewise",
+			lagging, measured, change("t", lag(7), mibPerDay(10)), passes, 3 * (7*10 + 2),
+		},
+		{
+			"forever, in more partitions",
+			steady, measured, to(topic(6, 1, unlimited, unlimited)), passes, 3 * (100 + 365),
+		},
+		{"more partitions beside full ones", filled, measured, to(sized(6, 1, 100)), passes, 3*100 + 3*(100+4)},
+		{
+			"a first retention, and a second replica",
+			keys, measured, to(policy(2, "compact,delete")), rejected, 6 * 7 * 20,
+		},
+		{"the total retention also ends the local one", outdated, measured, unchanged("t", 0), passes, 3 * (7*10 + 2)},
 		{"a purged topic gets the defaults", purged, measured, to(largeSegments), rejected, 3 * 1024},
 	})
 }

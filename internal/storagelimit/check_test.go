@@ -298,10 +298,12 @@ func TestCheck_AfterTheFirstWriteOnlyAFullDiskOrTheReservedBudgetStops(t *testin
 		"a reservation fills a disk": {reserved, change("new", sized(1, 1, 90), 0), rejected},
 		"reservations over a budget": {capacity(100*mib, 85), change("new", sized(3, 3, 6), 0), rejected},
 	} {
-		_, problems := f.plan(test.settings, test.planned)
-		if got, detail := verdict(problems); got != test.want {
-			t.Errorf("%s: %q, want %q: %s", name, got, test.want, detail)
-		}
+		t.Run(name, func(t *testing.T) {
+			_, problems := f.plan(test.settings, test.planned)
+			if got, detail := verdict(problems); got != test.want {
+				t.Errorf("%q, want %q: %s", got, test.want, detail)
+			}
+		})
 	}
 }
 

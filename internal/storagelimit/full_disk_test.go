@@ -54,9 +54,11 @@ func TestCheckFullDisk_NamesADiskThatMayGetNewPartitions(t *testing.T) {
 		"the other directory takes four": {twoDirs(), added(4, 1), ""},
 		"it cannot take a fifth":         {twoDirs(), added(5, 1), `"/data/0" of broker 0`},
 	} {
-		_, detail := verdict(test.cluster.warnFullDisk(test.change))
-		if !strings.Contains(detail, test.want) || test.want == "" && detail != "" {
-			t.Errorf("%s: %q, want %q", name, detail, test.want)
-		}
+		t.Run(name, func(t *testing.T) {
+			_, detail := verdict(test.cluster.warnFullDisk(test.change))
+			if !strings.Contains(detail, test.want) || test.want == "" && detail != "" {
+				t.Errorf("%q, want %q", detail, test.want)
+			}
+		})
 	}
 }

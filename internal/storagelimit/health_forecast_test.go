@@ -65,10 +65,12 @@ func TestHealth_CountsOnlyTheDeletionsThatHappen(t *testing.T) {
 			capacity(1000*mib, 85), 36,
 		},
 	} {
-		got := *cmp.Or(test.cluster.health(test.settings).HoursLeft, new(int64(never)))
-		if got < test.hours || got > test.hours+2 {
-			t.Errorf("%s: %d hours, want %d", name, got, test.hours)
-		}
+		t.Run(name, func(t *testing.T) {
+			got := *cmp.Or(test.cluster.health(test.settings).HoursLeft, new(int64(never)))
+			if got < test.hours || got > test.hours+2 {
+				t.Errorf("%d hours, want %d", got, test.hours)
+			}
+		})
 	}
 }
 

@@ -87,13 +87,15 @@ func TestHealth_SaysWhenAndWho(t *testing.T) {
 				"capacity_bytes in storage_quota.",
 		},
 	} {
-		got := test.cluster.health(test.settings)
-		if hours := *cmp.Or(got.HoursLeft, new(int64(-1))); hours != test.hours {
-			t.Errorf("%s: %d hours, want %d", name, hours, test.hours)
-		}
-		if text := strings.Join(got.Problems, "\n"); text != test.want {
-			t.Errorf("%s:\n%s\nwant:\n%s", name, text, test.want)
-		}
+		t.Run(name, func(t *testing.T) {
+			got := test.cluster.health(test.settings)
+			if hours := *cmp.Or(got.HoursLeft, new(int64(-1))); hours != test.hours {
+				t.Errorf("%d hours, want %d", hours, test.hours)
+			}
+			if text := strings.Join(got.Problems, "\n"); text != test.want {
+				t.Errorf("%s\nwant:\n%s", text, test.want)
+			}
+		})
 	}
 }
 
@@ -156,10 +158,12 @@ func TestHealth_NamesStalledTopicsAndWhatItCannotSee(t *testing.T) {
 			holding(30, 7).edit(func(f *fixture) { clear(f.Topics); f.TopicPrefix = "t" }), "cannot describe 1 topic,",
 		},
 	} {
-		got := test.cluster.health(measured).Problems
-		if len(got) != min(len(test.want), 1) || !strings.Contains(strings.Join(got, ""), test.want) {
-			t.Errorf("%s: %q, want %q", name, got, test.want)
-		}
+		t.Run(name, func(t *testing.T) {
+			got := test.cluster.health(measured).Problems
+			if len(got) != min(len(test.want), 1) || !strings.Contains(strings.Join(got, ""), test.want) {
+				t.Errorf("%q, want %q", got, test.want)
+			}
+		})
 	}
 }
 

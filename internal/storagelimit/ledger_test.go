@@ -149,9 +149,11 @@ func TestLedger_WhichLimitsAChangeDrawsOn(t *testing.T) {
 			growth{Budget: true, Estimated: true, Asked: true},
 		},
 	} {
-		if ledger, _ := test.cluster.plan(test.settings, test.planned); ledger.GrowthOf("t") != test.want {
-			t.Errorf("%s: %+v, want %+v", test.name, ledger.GrowthOf("t"), test.want)
-		}
+		t.Run(test.name, func(t *testing.T) {
+			if ledger, _ := test.cluster.plan(test.settings, test.planned); ledger.GrowthOf("t") != test.want {
+				t.Errorf("%+v, want %+v", ledger.GrowthOf("t"), test.want)
+			}
+		})
 	}
 }
 
@@ -167,9 +169,11 @@ func TestLedger_OnlyMissesEvidenceThatALimitNeeds(t *testing.T) {
 		{"disks, with a rate", measured, 100, false},
 		{"only partitions", tenPartitions, 0, false},
 	} {
-		ledger, _ := roomy().plan(test.settings, change("t", timed(7), test.rate))
-		if ledger.LacksRate("t") != test.lacksRate || len(ledger.Gaps()) > 0 {
-			t.Errorf("%s: lacks a rate: %t, %+v", test.name, ledger.LacksRate("t"), ledger.Gaps())
-		}
+		t.Run(test.name, func(t *testing.T) {
+			ledger, _ := roomy().plan(test.settings, change("t", timed(7), test.rate))
+			if ledger.LacksRate("t") != test.lacksRate || len(ledger.Gaps()) > 0 {
+				t.Errorf("lacks a rate: %t, %+v", ledger.LacksRate("t"), ledger.Gaps())
+			}
+		})
 	}
 }

@@ -74,17 +74,19 @@ func TestProjection_GrowthOfEveryKindOfChange(t *testing.T) {
 		"new, forever":                 {"new", kept(1, 3, -1, -1), 0, 3 * average, false},
 		"new, a small size limit":      {"new", kept(1, 3, day, 9000), 0, 3 * 10_000, false},
 	} {
-		planned := change(test.topic, test.after, test.declared)
-		ledger, problems := f.plan(measured, planned)
+		t.Run(name, func(t *testing.T) {
+			planned := change(test.topic, test.after, test.declared)
+			ledger, problems := f.plan(measured, planned)
 
-		if got := ledger.GrowthOf(test.topic).Bytes; got != test.want {
-			t.Errorf("%s: grows by %d, want %d", name, got, test.want)
-		}
-		if (len(problems) > 0) != test.warns {
-			t.Errorf("%s: %+v", name, problems)
-		}
-		if !planned.NeedsCheck(&f.Cluster) && (test.want > 0 || test.warns) {
-			t.Errorf("%s: the provider would not read the disks", name)
-		}
+			if got := ledger.GrowthOf(test.topic).Bytes; got != test.want {
+				t.Errorf("grows by %d, want %d", got, test.want)
+			}
+			if (len(problems) > 0) != test.warns {
+				t.Errorf("%+v", problems)
+			}
+			if !planned.NeedsCheck(&f.Cluster) && (test.want > 0 || test.warns) {
+				t.Error("the provider would not read the disks")
+			}
+		})
 	}
 }

@@ -64,15 +64,17 @@ func proposalScenarios() (all []scenario) {
 func TestProposal_VerdictAndReportAgree(t *testing.T) {
 	t.Parallel()
 	for _, s := range proposalScenarios() {
-		_, problems := s.cluster.plan(s.settings, s.changes...)
-		if got, detail := verdict(problems); got != s.want || !strings.Contains(detail, s.wantText) {
-			t.Errorf("%s: %q, want %q with %q:\n%s", s.name, got, s.want, s.wantText, detail)
-		}
+		t.Run(s.name, func(t *testing.T) {
+			_, problems := s.cluster.plan(s.settings, s.changes...)
+			if got, detail := verdict(problems); got != s.want || !strings.Contains(detail, s.wantText) {
+				t.Errorf("%q, want %q with %q:\n%s", got, s.want, s.wantText, detail)
+			}
 
-		o := overviewOf(s.cluster, s.settings, s.changes...)
-		if exceeds := s.want == rejected || s.want == warned; exceeds != (o.Standing == storagelimit.Exceeding) {
-			t.Errorf("%s: %+v", s.name, o)
-		}
+			o := overviewOf(s.cluster, s.settings, s.changes...)
+			if exceeds := s.want == rejected || s.want == warned; exceeds != (o.Standing == storagelimit.Exceeding) {
+				t.Errorf("%+v", o)
+			}
+		})
 	}
 }
 
@@ -98,17 +100,19 @@ func TestProposal_WhichEditsNeedStorage(t *testing.T) {
 		{"a lower size limit", new(sized(3, 1, 50)), sized(3, 1, 40), false, false, false},
 		{"a shorter retention", new(timed(7)), timed(3), false, false, false},
 	} {
-		f := small()
-		var before *plan.TopicSpec
-		if test.before != nil {
-			f, before = f.with("t", *test.before, mib, day), configOf(*test.before, 0)
-		}
+		t.Run(test.name, func(t *testing.T) {
+			f := small()
+			var before *plan.TopicSpec
+			if test.before != nil {
+				f, before = f.with("t", *test.before, mib, day), configOf(*test.before, 0)
+			}
 
-		p, c := f.proposes(before, configOf(test.after, 0)), &f.Cluster
-		asks, mayGrow, isChecked := p.AsksForStorage(c), p.MayGrow(c), p.NeedsCheck(c)
-		if asks != test.asks || mayGrow != test.mayGrow || isChecked != test.isChecked {
-			t.Errorf("%s: asks for storage %t, may grow %t, is checked %t", test.name, asks, mayGrow, isChecked)
-		}
+			p, c := f.proposes(before, configOf(test.after, 0)), &f.Cluster
+			asks, mayGrow, isChecked := p.AsksForStorage(c), p.MayGrow(c), p.NeedsCheck(c)
+			if asks != test.asks || mayGrow != test.mayGrow || isChecked != test.isChecked {
+				t.Errorf("asks for storage %t, may grow %t, is checked %t", asks, mayGrow, isChecked)
+			}
+		})
 	}
 }
 
@@ -124,14 +128,16 @@ func TestCheckRemoval_OnlyWarnsIfTheTopicStays(t *testing.T) {
 		"the topic is deleted":  {storagelimit.Proposal{Topic: "t", Deletes: true}, passes},
 		"the topic is replaced": {f.proposes(nil, configOf(tieredFor(3), 0)), passes},
 	} {
-		changes := []storagelimit.Proposal{test.topic, endsTiering(0)}
-		for range 2 {
-			ledger, _ := f.plan(measured, changes...)
-			checker := storagelimit.Checker{Ledger: ledger, Repeats: &problem.Repeats{}}
-			if got, detail := verdict(checker.CheckRemoval("t")); got != test.want {
-				t.Errorf("%s: %q:\n%s", name, got, detail)
+		t.Run(name, func(t *testing.T) {
+			changes := []storagelimit.Proposal{test.topic, endsTiering(0)}
+			for range 2 {
+				ledger, _ := f.plan(measured, changes...)
+				checker := storagelimit.Checker{Ledger: ledger, Repeats: &problem.Repeats{}}
+				if got, detail := verdict(checker.CheckRemoval("t")); got != test.want {
+					t.Errorf("%q:\n%s", got, detail)
+				}
+				slices.Reverse(changes)
 			}
-			slices.Reverse(changes)
-		}
+		})
 	}
 }

@@ -162,19 +162,21 @@ func TestCheck_IgnoredSettingsFreeNothing(t *testing.T) {
 		"segments of an old topic":  {platform.ApsaraMQ, oneDay, smallSegments, 300, 3e4, rejected},
 		"storage that has settings": {platform.ApsaraMQServerless, nil, oneDay, 12, 1e6, passes},
 	} {
-		f := newFixture(3, 1024*gib).on(test.platform)
-		state := inherits(test.platform, 3, test.reported)
-		if test.reported != nil {
-			state.MaxReplicas = 1
-			state = f.idle("t", state, 0).Topics["t"]
-		}
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(3, 1024*gib).on(test.platform)
+			state := inherits(test.platform, 3, test.reported)
+			if test.reported != nil {
+				state.MaxReplicas = 1
+				state = f.idle("t", state, 0).Topics["t"]
+			}
 
-		state = f.With(state, topicconfig.Alteration{Set: test.planned})
-		state.Partitions = test.partitions
-		_, problems := f.plan(budget, change("t", state, test.rate))
-		if got, detail := verdict(problems); got != test.want || strings.Contains(detail, `" = "`) {
-			t.Errorf("%s: %q\n%s", name, got, detail)
-		}
+			state = f.With(state, topicconfig.Alteration{Set: test.planned})
+			state.Partitions = test.partitions
+			_, problems := f.plan(budget, change("t", state, test.rate))
+			if got, detail := verdict(problems); got != test.want || strings.Contains(detail, `" = "`) {
+				t.Errorf("%q\n%s", got, detail)
+			}
+		})
 	}
 }
 

@@ -36,18 +36,21 @@ func TestProjection_RetentionOfAYearOrMore(t *testing.T) {
 	tiered := has(local(1), 365).offsets("t", measurement.Offsets{Recent: 358, End: 365, RecentAgeMs: 7 * day})
 	unread := has(years(1), 365).edit(func(f *fixture) { clear(f.Offsets) })
 
+	// Beyond its retention, a partition may already keep a segment, and some minutes that round up to 1 MiB.
+	const slack = 4 + 1
+
 	for _, test := range []struct {
 		name    string
 		cluster *fixture
 		planned plan.State
 		want    string
-		added   int64 // whole MiB in each partition, which may already keep a segment of 4 MiB beyond its retention
+		added   int64 // whole MiB in each partition
 	}{
-		{"a year old, three years", has(years(1), 365), years(3), rejected, 360},
-		{"a year old, forever", has(years(1), 365), topic(3, 1, unlimited, unlimited), rejected, 360},
+		{"a year old, three years", has(years(1), 365), years(3), rejected, 365 - slack},
+		{"a year old, forever", has(years(1), 365), topic(3, 1, unlimited, unlimited), rejected, 365 - slack},
 		{"a year old, 100 more days", has(years(1), 365), timed(465), passes, 100},
-		{"a year old, a longer local retention", tiered, local(3), rejected, 360},
-		{"a month old", has(years(1), 30), years(3), passes, 25},
+		{"a year old, a longer local retention", tiered, local(3), rejected, 365 - slack},
+		{"a month old", has(years(1), 30), years(3), passes, 30 - slack},
 		{"over the limit, but nothing expires within the year", has(years(2), 300), years(3), passes, 0},
 		{"over the limit, shorter", has(years(3), 500), years(2), passes, 0},
 		{"never written", has(years(1), 0), years(3), passes, 0},
@@ -62,19 +65,21 @@ func TestProjection_RetentionOfAYearOrMore(t *testing.T) {
 		{"Express counts no retention", has(years(1), 365).on(platform.MSKExpress), years(3), mayGrow, 0},
 		{"Event Streams only has reservations", service, years(3, limited), passes, 0},
 	} {
-		settings, planned := measured, change("t", test.planned, 0)
-		if !test.cluster.Platform.HasDisks {
-			settings = reserved
-		}
+		t.Run(test.name, func(t *testing.T) {
+			settings, planned := measured, change("t", test.planned, 0)
+			if !test.cluster.Platform.HasDisks {
+				settings = reserved
+			}
 
-		ledger, problems := test.cluster.plan(strictly(settings), planned)
-		got, detail := verdict(problems)
-		if added := ledger.GrowthOf("t").Bytes / 3 / mib; got != test.want || added != test.added {
-			t.Errorf("%s: %q with %d MiB, want %q with %d\n%s", test.name, got, added, test.want, test.added, detail)
-		}
-		if test.want != passes && !planned.NeedsCheck(&test.cluster.Cluster) {
-			t.Errorf("%s: the provider would not open the ledger", test.name)
-		}
+			ledger, problems := test.cluster.plan(strictly(settings), planned)
+			got, detail := verdict(problems)
+			if added := ledger.GrowthOf("t").Bytes / 3 / mib; got != test.want || added != test.added {
+				t.Errorf("%q with %d MiB, want %q with %d\n%s", got, added, test.want, test.added, detail)
+			}
+			if test.want != passes && !planned.NeedsCheck(&test.cluster.Cluster) {
+				t.Error("the provider would not open the ledger")
+			}
+		})
 	}
 }
 
@@ -110,10 +115,12 @@ func TestProjection_RetentionThatIsAddedToCompaction(t *testing.T) {
 		{"it has a declared rate", measured, 500 * mib, 1000, passes},
 		{"it reserves more", capacity(30*gib, 85), 2 * gib, 0, rejected},
 	} {
-		_, problems := f.plan(test.settings, change("t", limited("compact,delete", test.limit), test.rate))
-		if got, detail := verdict(problems); got != test.want {
-			t.Errorf("%s: %q, want %q\n%s", test.name, got, test.want, detail)
-		}
+		t.Run(test.name, func(t *testing.T) {
+			_, problems := f.plan(test.settings, change("t", limited("compact,delete", test.limit), test.rate))
+			if got, detail := verdict(problems); got != test.want {
+				t.Errorf("%q, want %q\n%s", got, test.want, detail)
+			}
+		})
 	}
 }
 
@@ -142,9 +149,11 @@ func TestCheck_StrictEnforcementOfATaintedTopic(t *testing.T) {
 		{"longer, at a measured rate", has(timed(7)), configOf(timed(14), 0), passes},
 		{"the same in the apply, which has deleted the records", deleted, configOf(timed(14), 0), passes},
 	} {
-		_, problems := test.cluster.plan(strictly(measured), test.cluster.proposes(nil, test.planned))
-		if got, detail := verdict(problems); got != test.want {
-			t.Errorf("%s: %q, want %q\n%s", test.name, got, test.want, detail)
-		}
+		t.Run(test.name, func(t *testing.T) {
+			_, problems := test.cluster.plan(strictly(measured), test.cluster.proposes(nil, test.planned))
+			if got, detail := verdict(problems); got != test.want {
+				t.Errorf("%q, want %q\n%s", got, test.want, detail)
+			}
+		})
 	}
 }

@@ -60,11 +60,13 @@ func TestCheck_WhichCallsGetAMessage(t *testing.T) {
 			[]string{"91%", "92%", "also adds"},
 		},
 	} {
-		_, problems := test.cluster.plan(test.settings, test.changes...)
-		says := func(p problem.Problem, part string) bool { return strings.Contains(p.Detail, part) }
-		if !slices.EqualFunc(problems, test.want, says) {
-			t.Errorf("%s: want %q, got %+v", test.name, test.want, problems)
-		}
+		t.Run(test.name, func(t *testing.T) {
+			_, problems := test.cluster.plan(test.settings, test.changes...)
+			says := func(p problem.Problem, part string) bool { return strings.Contains(p.Detail, part) }
+			if !slices.EqualFunc(problems, test.want, says) {
+				t.Errorf("want %q, got %+v", test.want, problems)
+			}
+		})
 	}
 }
 
@@ -88,9 +90,11 @@ func TestCheck_SaysWhyGrowthIsUnknown(t *testing.T) {
 		"in the future": has(measurement.Offsets{Failure: traffic.ErrFutureTimestamp}),
 		"by timestamp":  has(measurement.Offsets{End: 500, IsUndated: true}),
 	} {
-		_, problems := f.plan(measured, change("t", timed(14), 0))
-		if got, detail := verdict(problems); got != unknown || !strings.Contains(detail, want) {
-			t.Errorf("%q, want a reason with %q:\n%s", got, want, detail)
-		}
+		t.Run(want, func(t *testing.T) {
+			_, problems := f.plan(measured, change("t", timed(14), 0))
+			if got, detail := verdict(problems); got != unknown || !strings.Contains(detail, want) {
+				t.Errorf("%q, want a reason with %q:\n%s", got, want, detail)
+			}
+		})
 	}
 }

@@ -52,17 +52,19 @@ type tieringCase struct{ name, cluster, change, want string }
 
 func (c tieringCase) expect(t *testing.T, capabilities topicconfig.Capabilities) {
 	t.Helper()
-	var got []string
-	for _, p := range capabilities.Check(parseChange(c.change)) {
-		if p.Severity != problem.Advice {
-			got = append(got, p.Title+": "+p.Detail)
+	t.Run(c.name, func(t *testing.T) {
+		var got []string
+		for _, p := range capabilities.Check(parseChange(c.change)) {
+			if p.Severity != problem.Advice {
+				got = append(got, p.Title+": "+p.Detail)
+			}
 		}
-	}
 
-	want := strings.FieldsFunc(c.want, func(r rune) bool { return r == '|' })
-	if !slices.EqualFunc(got, want, strings.Contains) {
-		t.Errorf("%s:\ngot  %q\nwant %q", c.name, got, want)
-	}
+		want := strings.FieldsFunc(c.want, func(r rune) bool { return r == '|' })
+		if !slices.EqualFunc(got, want, strings.Contains) {
+			t.Errorf("\ngot  %q\nwant %q", got, want)
+		}
+	})
 }
 
 const (
