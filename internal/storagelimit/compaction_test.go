@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
@@ -48,6 +49,8 @@ func TestProjection_KeysStayWhileCompactionWaits(t *testing.T) {
 // How much more the log cleaner leaves depends on the keys, so the plan passes, and its report must not say "Fits".
 func TestOverview_RarerCompactionIsNotChecked(t *testing.T) {
 	t.Parallel()
+	budget := capacity(30*gib, 85)
+
 	for _, setting := range []struct{ key, low, high string }{
 		{"segment.ms", "3600000", "7200000"},
 		{"segment.bytes", "1048576", "2097152"},
@@ -55,27 +58,35 @@ func TestOverview_RarerCompactionIsNotChecked(t *testing.T) {
 		{"max.compaction.lag.ms", "2592000000", "9223372036854775807"},
 		{"delete.retention.ms", "86400000", "604800000"},
 	} {
+		low, high := setting.low, setting.high
 		for _, test := range []struct {
-			name, policy, from, to string
-			isRarer                bool
+			name             string
+			platform         platform.Platform
+			settings         storagelimit.Settings
+			policy, from, to string
+			isUnchecked      bool
 		}{
-			{"higher", "compact", setting.low, setting.high, true},
-			{"higher beside a retention", "compact,delete", setting.low, setting.high, true},
-			{"lower", "compact", setting.high, setting.low, false},
-			{"higher without compaction", "delete", setting.low, setting.high, false},
+			{"higher", platform.Kafka, measured, "compact", low, high, true},
+			{"higher beside a retention", platform.Kafka, measured, "compact,delete", low, high, true},
+			{"higher in a reserved budget", platform.Kafka, budget, "compact", low, high, true},
+			{"higher where only reservations count", platform.EventStreams, budget, "compact", low, high, false},
+			{"higher without compaction", platform.Kafka, measured, "delete", low, high, false},
+			{"lower", platform.Kafka, measured, "compact", high, low, false},
+			{"lower in a reserved budget", platform.Kafka, budget, "compact", high, low, false},
 		} {
 			t.Run(setting.key+" "+test.name, func(t *testing.T) {
 				with := func(value string) plan.State {
 					return topic(3, 1, 7*day, unlimited, "cleanup.policy="+test.policy, setting.key+"="+value)
 				}
-				f, planned := small().aged("t", with(test.from), mib, 7*day), change("t", with(test.to), 0)
+				f := roomy().on(test.platform).aged("t", with(test.from), mib, 7*day)
+				planned := change("t", with(test.to), 0)
 
-				if _, problems := f.plan(strictly(measured), planned); len(problems) > 0 {
+				if _, problems := f.plan(strictly(test.settings), planned); len(problems) > 0 {
 					t.Errorf("%+v", problems)
 				}
 
-				got := overviewOf(f, measured, planned).Topics["t"]
-				if isUnchecked := got.Certainty == storagelimit.NotChecked; isUnchecked != test.isRarer {
+				got := overviewOf(f, test.settings, planned).Topics["t"]
+				if isUnchecked := got.Certainty == storagelimit.NotChecked; isUnchecked != test.isUnchecked {
 					t.Errorf("%+v", got)
 				}
 			})
