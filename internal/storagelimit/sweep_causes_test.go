@@ -19,7 +19,7 @@ type sweepCause struct {
 var sweepCauses = map[sweepProbe][]*sweepCause{
 	aboveTheLimit: {
 		{
-			name:  "the plan does not raise the peak",
+			name:  "the plan adds at most 1% to the peak, or only recreates the topic",
 			short: 777, full: 7829, isIntended: true,
 			explains: func(m sweepMiss) bool {
 				// A replacement with the same settings only makes the segments of all partitions roll together.
