@@ -23,10 +23,12 @@ import (
 //	old     2900   1450     725        0       2175          2900
 //	added     20     20       0      730        750           750
 //
-// Half of the old partition stays, because it is too young to expire within the horizon of a year. The other half is
-// replaced at half the rate, so 725 MiB leave. Meanwhile, 365 × 2 MiB arrive in the added partition. Alone on a disk,
-// each partition counts with its largest size. On the same disk, or in a budget, what arrives uses the room of what
-// leaves: they count 2900 + 750 − 725 = 2925 MiB. TestAddedPartitions_Example checks these numbers.
+// Within the horizon of a year, 365 of the old partition's 730 days expire, and the other 1450 MiB stay. What expires
+// is replaced at 2 MiB a day instead of 4, so 725 MiB leave. Meanwhile, 365 × 2 MiB arrive in the added partition.
+//
+// Alone on a disk, each partition counts with its largest size. On the same disk, or in a budget, what arrives uses the
+// room of what leaves. The smaller of those two sums is the overlap, and is subtracted: 2900 + 750 − 725 = 2925 MiB.
+// TestAddedPartitions_Example checks these numbers.
 //
 // With a retention of up to a year, nothing stays, and all partitions end with equal shares.
 //
@@ -52,9 +54,10 @@ func (p projection) sizeWithPlannedPartitions(id int64, log retention.Log, r tra
 // leave and arrive. The rate is already the partition's share of the traffic.
 func (p projection) sizeAfterAdditions(id int64, log retention.Log, r traffic.Rate) size {
 	next := slices.IndexFunc(p.additions, func(a traffic.Addition) bool { return int64(a.First) > id })
-	isOld, isAdded := next >= 0, next != 0 // a partition between two additions is both
+	isOld, isAdded := next >= 0, next != 0 // a partition that was added before a later addition is both
 
-	// Without an age, what a tiered partition got at its earlier rate would not count.
+	// The age of a tiered log is not read. An original partition needs one, because only its age shows that it stores
+	// more than its new, lower rate explains.
 	if !isAdded && log.OldestAgeMs == 0 {
 		log.OldestAgeMs = p.filledMs
 	}
@@ -111,8 +114,8 @@ func (p projection) covered() int64 {
 	}
 
 	// The oldest record can be younger than the retention although the topic is full. If it keeps 20 days, and nothing
-	// was written on a weekend 20 days ago, that record is 18 days old. Once a log has lost records, a gap of up to a
-	// week therefore counts as such a pause, and not as retention that is still to be filled.
+	// was written on a weekend 20 days ago, that record is 18 days old. Once a log has lost records, up to a week of
+	// that gap therefore counts as a pause, and only the rest as retention that is still to be filled.
 	if hasLostRecords {
 		keptMs, _ := p.Bounds.RetentionMs.Bounded()
 		ageMs = max(ageMs, min(keptMs, ageMs+units.WeekMs))
