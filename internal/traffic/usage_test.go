@@ -65,6 +65,22 @@ func TestUsage(t *testing.T) {
 			offsets{{Start: 55, LocalStart: 55, RemoteEnd: 55, Recent: 55, RecentAgeMs: 5 * hour, End: 60}},
 			0, unknown, unknown,
 		},
+		"30 of 60 records deleted in the only segment": {
+			keeping(-1),
+			offsets{{Start: 30, LocalStart: 30, RemoteEnd: 30, Recent: 30, RecentAgeMs: day, End: 60}},
+			0, unknown, unknown,
+		},
+		"29 of 60 records deleted in the only segment": {
+			keeping(-1),
+			offsets{{Start: 29, LocalStart: 29, RemoteEnd: 29, Recent: 29, RecentAgeMs: day, End: 60}},
+			0, stored / 86_400, unknown,
+		},
+		"written, and in the remote tier only": {
+			tiered, offsets{{LocalStart: 5, RemoteEnd: 5, RecentAgeMs: day, End: 5}}, unknown, unknown, unknown,
+		},
+		"one partition idle, without a limit": {
+			keep("-1"), offsets{{RecentAgeMs: week, End: 5}, {Recent: 5, End: 5}}, 0, 1000 / 2, unknown,
+		},
 		"retention was raised": {
 			keep("-1"),
 			offsets{{Start: 900, LocalStart: 900, RemoteEnd: 900, Recent: 900, RecentAgeMs: day, End: 1000}},
@@ -99,35 +115,40 @@ func TestUsage(t *testing.T) {
 		"no timestamps": {keep("82800000"), offsets{{Recent: 5, End: 5, IsUndated: true}}, 0, 0, 3 * stored},
 		"no offsets":    {keep("-1"), nil, unknown, unknown, unknown},
 	} {
-		cluster := plan.Cluster{Topics: map[string]plan.State{"t": {
-			Partitions: int64(len(tt.offsets)), ReplicationFactor: 3,
-			Settings: tt.settings.Over(topicconfig.KafkaDefaults()),
-		}}}
-		sizes := map[int32]int64{}
-		for id := range tt.offsets {
-			sizes[int32(id)] = stored / int64(len(tt.offsets))
-		}
-
-		got := traffic.UsageOf(&cluster, "t",
-			measurement.Stored{Bytes: 3 * stored, ReplicaBytes: stored, Partitions: sizes}, tt.offsets)
-		known := func(n int64) *int64 {
-			if n == unknown {
-				return nil
+		t.Run(name, func(t *testing.T) {
+			cluster := plan.Cluster{Topics: map[string]plan.State{"t": {
+				Partitions: int64(len(tt.offsets)), ReplicationFactor: 3,
+				Settings: tt.settings.Over(topicconfig.KafkaDefaults()),
+			}}}
+			sizes := map[int32]int64{}
+			for id := range tt.offsets {
+				sizes[int32(id)] = stored / int64(len(tt.offsets))
 			}
-			return &n
-		}
-		if diff := cmp.Diff(traffic.Usage{
-			DiskBytes: known(3 * stored), RemoteBytes: known(tt.remote),
-			BytesPerSecond: known(tt.rate), SettlesAtBytes: known(tt.settles),
-		}, got, withinAMillisecond); diff != "" {
-			t.Errorf("%s:\n%s", name, diff)
-		}
-	}
 
-	// A partition without a leader reports no offsets. A rate without it would be too low.
-	leaderless := plan.Cluster{Topics: map[string]plan.State{"t": {Partitions: 2, Settings: keep("82800000")}}}
-	partial := traffic.UsageOf(&leaderless, "t", measurement.Stored{ReplicaBytes: stored},
-		offsets{{RecentAgeMs: day, End: 9}})
+			got := traffic.UsageOf(&cluster, "t",
+				measurement.Stored{Bytes: 3 * stored, ReplicaBytes: stored, Partitions: sizes}, tt.offsets)
+			known := func(n int64) *int64 {
+				if n == unknown {
+					return nil
+				}
+				return &n
+			}
+			if diff := cmp.Diff(traffic.Usage{
+				DiskBytes: known(3 * stored), RemoteBytes: known(tt.remote),
+				BytesPerSecond: known(tt.rate), SettlesAtBytes: known(tt.settles),
+			}, got, withinAMillisecond); diff != "" {
+				t.Error(diff)
+			}
+		})
+	}
+}
+
+// A partition without a leader reports no offsets. A rate without it would be too low.
+func TestUsage_HasNoRateWithoutALeader(t *testing.T) {
+	t.Parallel()
+	leaderless := plan.Cluster{Topics: map[string]plan.State{"t": {Partitions: 2, Settings: keeping(23)}}}
+	partial := traffic.UsageOf(&leaderless, "t", measurement.Stored{ReplicaBytes: 9},
+		[]measurement.Offsets{{RecentAgeMs: day, End: 9}})
 	if partial.BytesPerSecond != nil {
 		t.Errorf("%d bytes per second from one of two partitions", *partial.BytesPerSecond)
 	}
