@@ -23,19 +23,20 @@ import (
 //	old     2900   1450     725        0       2175          2900
 //	added     20     20       0      730        750           750
 //
-// Within the horizon of a year, 365 of the old partition's 730 days expire, and the other 1450 MiB stay. What expires
-// is replaced at 2 MiB a day instead of 4, so 725 MiB leave. Meanwhile, 365 × 2 MiB arrive in the added partition.
+// Within the horizon of a year, 365 of the old partition's 730 days expire. That is 1450 MiB, and the other 1450 stay.
+// What expires is replaced in the ratio of the old to the new number of partitions, here by half, so 725 MiB leave.
+// Meanwhile, 365 × 2 MiB arrive in the added partition.
 //
 // Alone on a disk, each partition counts with its largest size. On the same disk, or in a budget, what arrives uses the
 // room of what leaves. The smaller of those two sums is the overlap, and is subtracted: 2900 + 750 − 725 = 2925 MiB.
 // TestAddedPartitions_Example checks these numbers.
 //
-// With a retention of up to a year, nothing stays, and all partitions end with equal shares.
+// With a retention of up to a year, nothing stays.
 //
-// If the plan itself adds the partitions, no overlap is needed. The planned footprint has the size at which each
-// partition ends, and each disk counts the larger of its current and its planned sum.
+// If the plan itself adds the partitions, no overlap is needed. The planned footprint has each partition's size
+// at the horizon, and each disk counts the larger of its current and its planned sum.
 
-// sizeWithPlannedPartitions is the size at which an existing partition ends once the traffic is divided among the
+// sizeWithPlannedPartitions is the size of an existing partition at the horizon, if the traffic is divided among the
 // planned number of partitions.
 func (p projection) sizeWithPlannedPartitions(id int64, log retention.Log, r traffic.Rate) size {
 	before, after := p.Bounds.Partitions, p.with.Partitions
@@ -79,7 +80,7 @@ func (p projection) sizeAfterAdditions(id int64, log retention.Log, r traffic.Ra
 }
 
 // shared scales the records of an old partition that expire within the horizon down to its new share of the traffic.
-// A partition at its size limit is left as it is, because it stays full while the added ones grow.
+// A partition at its size limit is left as it is, because it may stay full while the added ones grow.
 func (p projection) shared(log retention.Log, before, after int64) retention.Log {
 	if !p.Bounds.IsAtSizeLimit(log.StoredBytes) {
 		staying := p.staying(log)
