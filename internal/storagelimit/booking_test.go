@@ -121,7 +121,8 @@ func TestBooking_WhichTopicsNeedASizeLimit(t *testing.T) {
 	untilTiered := tainted(timed(90))
 	untilTiered.States = append(untilTiered.States, tieredFor(1))
 
-	// The apply creates the topic, and may fail before it is tiered. A year at 100 B/s is 3,007 MiB.
+	// The apply creates the topic, and may fail before it is tiered.
+	const aYearInMiB = 365 * 86_400 * 100 / mib
 	archive := change("t", topic(3, 1, unlimited, unlimited), 100)
 	archive.States = append(archive.States,
 		topic(3, 1, unlimited, unlimited, "remote.storage.enable=true", "local.retention.ms=86400000"))
@@ -134,7 +135,7 @@ func TestBooking_WhichTopicsNeedASizeLimit(t *testing.T) {
 			"the limit is removed at an unknown rate",
 			limited, reserved, change("t", timed(7), 0), unbounded, 3 * (96 + 4),
 		},
-		{"kept forever until it is tiered", roomy(), capacity(30*gib, 85), archive, unbounded, 3007},
+		{"kept forever until it is tiered", roomy(), capacity(30*gib, 85), archive, unbounded, aYearInMiB},
 		{"strict, with a flat reservation", roomy(), strictly(capacity(30*gib, 85)), compacted, passes, 3 * 1024},
 		{"strict, with only a partition limit", roomy(), strictly(tenPartitions), change("t", timed(7), 0), passes, 0},
 		{"strict, replaced and then tiered", unused(roomy()), strictly(measured), untilTiered, undeclared, 0},

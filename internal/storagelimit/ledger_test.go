@@ -46,14 +46,16 @@ func TestLedger_NinetyPercentRule(t *testing.T) {
 		{16735272960, 1, 15061745664, "90.00", rejected},
 		{math.MaxInt64, math.MaxInt64, math.MaxInt64, "200.00", rejected}, // the sum must not overflow
 	} {
-		ledger, problems := eventStreams(map[string]plan.State{"live": reserving(test.live)}).
-			plan(capacity(test.capacity, 90), change("new", reserving(test.planned), 0))
+		t.Run(fmt.Sprintf("%d plus %d of %d", test.live, test.planned, test.capacity), func(t *testing.T) {
+			ledger, problems := eventStreams(map[string]plan.State{"live": reserving(test.live)}).
+				plan(capacity(test.capacity, 90), change("new", reserving(test.planned), 0))
 
-		_, peak := ledger.Totals()
-		got, _ := verdict(problems)
-		if percent := storagelimit.Percent(peak, test.capacity, 2); got != test.want || percent != test.percent {
-			t.Errorf("%+v: %q at %s%%", test, got, percent)
-		}
+			_, peak := ledger.Totals()
+			got, _ := verdict(problems)
+			if percent := storagelimit.Percent(peak, test.capacity, 2); got != test.want || percent != test.percent {
+				t.Errorf("%+v: %q at %s%%", test, got, percent)
+			}
+		})
 	}
 }
 

@@ -41,9 +41,11 @@ func TestReview_Summary(t *testing.T) {
 			"live": 40, "free": 50,
 		},
 	} {
-		if got := review(capacity(200*gib, 90), planned).Summary(); got != "100.0 GiB reserved, "+want {
-			t.Errorf("%s, want %s", got, want)
-		}
+		t.Run(want, func(t *testing.T) {
+			if got := review(capacity(200*gib, 90), planned).Summary(); got != "100.0 GiB reserved, "+want {
+				t.Errorf("%s, want %s", got, want)
+			}
+		})
 	}
 
 	const want = "100.0 GiB reserved, 100.0 GiB after this plan, no limit; " +

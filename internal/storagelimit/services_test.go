@@ -95,13 +95,15 @@ func TestCheck_MadeUpPlatform(t *testing.T) {
 		{5, topicconfig.Settings{"retention.bytes": fmt.Sprint(gib)}, passes, ""},
 		{5, topicconfig.Settings{"retention.bytes": fmt.Sprint(gib + 1)}, rejected, "partitions = 4"},
 	} {
-		state := inherits(madeUp, test.partitions, test.settings)
-		state.ReplicationFactor = 3
+		t.Run(fmt.Sprintf("%d partitions with %v", test.partitions, test.settings), func(t *testing.T) {
+			state := inherits(madeUp, test.partitions, test.settings)
+			state.ReplicationFactor = 3
 
-		_, problems := small().on(madeUp).plan(settings, change("new", state, 0))
-		if got, detail := verdict(problems); got != test.want || !strings.Contains(detail, test.text) {
-			t.Errorf("%+v: %s\n%s", test, got, detail)
-		}
+			_, problems := small().on(madeUp).plan(settings, change("new", state, 0))
+			if got, detail := verdict(problems); got != test.want || !strings.Contains(detail, test.text) {
+				t.Errorf("%+v: %s\n%s", test, got, detail)
+			}
+		})
 	}
 }
 

@@ -133,19 +133,21 @@ func TestWorkloads_AddedPartitionsKeepTheRateOfTheBusiestDay(t *testing.T) {
 		{namedWorkload{"busy before two additions", weekHours, busyFrom(-96), twice}, mayFill},
 		{namedWorkload{"busy between two additions", weekHours, busyFrom(-48), twice}, mayFill},
 	} {
-		w := test.untilMonday(workloadDiskBytes)
-		for range 48 {
-			test.playHour(w)
-		}
+		t.Run(test.name, func(t *testing.T) {
+			w := test.untilMonday(workloadDiskBytes)
+			for range 48 {
+				test.playHour(w)
+			}
 
-		f := w.report()
-		longer := f.With(f.Topics["watched"], topicconfig.Alteration{
-			Set: topicconfig.Settings{topicconfig.RetentionMs: fmt.Sprint(21 * day)},
+			f := w.report()
+			longer := f.With(f.Topics["watched"], topicconfig.Alteration{
+				Set: topicconfig.Settings{topicconfig.RetentionMs: fmt.Sprint(21 * day)},
+			})
+			_, problems := f.plan(measured, change("watched", longer, 0))
+			if got, detail := verdict(problems); got != test.want {
+				t.Errorf("got %q, want %q\n%s", got, test.want, detail)
+			}
 		})
-		_, problems := f.plan(measured, change("watched", longer, 0))
-		if got, detail := verdict(problems); got != test.want {
-			t.Errorf("%s: got %q, want %q\n%s", test.name, got, test.want, detail)
-		}
 	}
 }
 
