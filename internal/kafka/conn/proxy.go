@@ -105,6 +105,15 @@ type openConnection struct{ conn net.Conn }
 
 func (o openConnection) Dial(string, string) (net.Conn, error) { return o.conn, nil }
 
+// DialContext implements [proxy.ContextDialer]. Without it, the library calls Dial in a goroutine that races with the
+// end of ctx, and that can close the connection after a successful handshake (x/net v0.65, proxy/dial.go).
+func (o openConnection) DialContext(ctx context.Context, _, _ string) (net.Conn, error) {
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	return o.conn, nil
+}
+
 // isProxyAuthenticationError matches by text, because golang.org/x/net/proxy exports no error types.
 func isProxyAuthenticationError(err error) bool {
 	return errors.Is(err, errProxyHandshake) &&
