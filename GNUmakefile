@@ -98,7 +98,8 @@ cover:
 	@go tool cover -func coverage.out | tail -n 1
 
 # These packages share state between goroutines, or are called by those that do. GOFLAGS also puts the race detector
-# into the provider that the tests build for Terraform.
+# into the provider that the tests build for Terraform. Terraform shows a race there only as "Plugin did not respond" or
+# "Request cancelled". For the report, run make test-race GORACE='halt_on_error=1 log_path=ABSOLUTE_PATH'.
 test-race: export GOFLAGS := $(shell go env GOFLAGS) -trimpath -race
 test-race: export GORACE := halt_on_error=1 atexit_sleep_ms=0
 test-race:
