@@ -91,10 +91,9 @@ func (p livePartition) growthBy(hours int64) int64 {
 func (l *Ledger) eachPartition(visit func(livePartition)) {
 	for _, b := range l.bookings {
 		t := b.topic
-		rates := t.Rates(t.Bounds.RetentionMs)
-		for id, forecast := range t.Forecasts(rates) {
+		for id, forecast := range t.Forecasts(t.currentRates) {
 			if forecast != nil && id < len(t.state.Assignments) {
-				visit(livePartition{t, int32(id), rates[id], forecast, l.placesOf(t, int32(id))})
+				visit(livePartition{t, int32(id), t.currentRates[id], forecast, l.placesOf(t, int32(id))})
 			}
 		}
 	}

@@ -241,7 +241,7 @@ func (t *topic) howToEndHold() string {
 // isUnmeasured reports whether a topic would have a rate if its offsets could be trusted.
 func (t *topic) isUnmeasured() bool {
 	isDamaged := t.Failure() != nil || t.IsUndated()
-	return t.exists && !t.Bounds.Compacts && isDamaged && !t.Rates(t.Bounds.RetentionMs).AreKnown()
+	return t.exists && !t.Bounds.Compacts && isDamaged && !t.currentRates.AreKnown()
 }
 
 // isSignificant reports whether a topic stores a thousandth of a disk or of the budget. A wrong timestamp can last for
