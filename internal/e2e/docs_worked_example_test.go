@@ -62,7 +62,7 @@ func TestDocs_ReadmeError(t *testing.T) {
 	}
 
 	file := reportTo(w)
-	plan(tftest.Changes, strings.Replace(example, "604800000", "518400000", 1)).Omits(t, "Warning")
+	plan(tftest.Changes, strings.Replace(example, "604800000", "432000000", 1)).Omits(t, "Warning")
 	quoted := regexp.MustCompile(`(?m)(^>.*\n)+`).FindString(page)
 	file.take().Contains(t, readReport(regexp.MustCompile(`(?m)^> ?`).ReplaceAllString(quoted, "")).Text,
 		"| `clicks` |")

@@ -69,3 +69,46 @@ func TestRealStorageLimit_CompactionLagAddsToTheKeys(t *testing.T) {
 	w.ExpectError(lagging(6*dayMs), titleLimit, `set "min.compaction.lag.ms" = "172800000"`)
 	w.Converge(lagging(172800000))
 }
+
+// withStrictDisks returns a cluster with disks of 100 MiB, and a workspace in which every storage warning is an error.
+func withStrictDisks(t *testing.T) (realCluster, *tftest.Workspace) {
+	t.Helper()
+	c, w := withDisksOf(t, 100, "")
+	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "strict"
+	return c, w
+}
+
+// writing is a topic with some MiB a day on each disk.
+func writing(name string, perDay float64, days, segmentBytes int64) string {
+	return topic(name, 1, fmt.Sprintf(`replication_factor = 3
+  throughput_bytes_per_second = %.0f
+  config = { "retention.ms" = %d, "segment.bytes" = %d }`, perDay*mebibyte/86400, days*dayMs, segmentBytes))
+}
+
+// Four topics with Kafka's defaults began eight days ago, and together get 5 MiB a day. Their first segments expire on
+// day 14, at 70 MiB. That leaves 15 MiB: the new topic needs 7 × 3.7 + 1 = 27, with four days 16, and with three 12.
+func TestRealStorageLimit_SegmentsFillTogether(t *testing.T) {
+	testenv.SkipShort(t)
+	c, w := withStrictDisks(t)
+	for i := range 4 {
+		c.write(history{
+			name: fmt.Sprint("old", i), partitions: 1, retention: 7 * oneDay, perDay: 1.25, ages: hourly(8 * 24),
+			settings: map[string]string{"segment.bytes": fmt.Sprint(1 << 30)},
+		})
+	}
+
+	w.ExpectError(writing("new", 3.7, 7, mebibyte), titleLimit, `set "retention.ms" = "259200000"`)
+	w.Converge(writing("new", 3.7, 3, mebibyte))
+}
+
+// The first topic peaks at 14 × 5.85 = 82 MiB, also while it is empty. That leaves 3 MiB: the second needs
+// 14 × 1.55 + 1 = 23, with two days 4.1, and with one 2.6.
+func TestRealStorageLimit_NewTopicKeepsItsPeakInTheNextPlan(t *testing.T) {
+	testenv.SkipShort(t)
+	_, w := withStrictDisks(t)
+	first := writing("first", 5.85, 7, 1<<30)
+	w.Converge(first)
+
+	w.ExpectError(first+writing("second", 1.55, 14, mebibyte), titleLimit, `set "retention.ms" = "86400000"`)
+	w.Converge(first + writing("second", 1.55, 1, mebibyte))
+}

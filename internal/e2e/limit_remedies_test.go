@@ -47,13 +47,14 @@ func expectEditPasses(w *tftest.Workspace, planned bulkPlan, errors ...diagnosti
 	}
 }
 
-// A day of the nine topics is 42 GiB. Six days leave less than the margin of 10 GiB.
+// A day of the nine topics is 42 GiB. With 7 GiB of segments, and 612 GiB of other topics in their fullest hour,
+// seven days make 914 of 1,024 GiB. Six days are still above the limit of 870 GiB.
 func TestRemedy_CapsEqualTopics(t *testing.T) {
 	t.Parallel()
 	w := limitedWorkspace(t, sandboxCluster(t), "kafka")
 	planned := equalTopics("t", 9, 57<<10, weekly())
 
-	expectEditPasses(w, planned, expectRejection(w, planned.String(), 9, "to 89%",
+	expectEditPasses(w, planned, expectRejection(w, planned.String(), 9, "to 90%",
 		`To fit, set "retention.ms" = "432000000" (5 days) on the 9 new topics that exceed this value: "t0", "t1"`))
 }
 

@@ -45,8 +45,8 @@ output "why" {
 `
 
 // The topic has 100 records, an hour apart, in 356,400,000 bytes, which is 1,000 bytes per second. Its retention is 3
-// days, and its segments roll after 7. Each whole day has 24 records, so it grows by 203 MB on average, and by
-// 502 MB at its peak.
+// days, and its segments roll after 7. Each whole day has 24 records, so it grows by 502 MB until it has 10 days.
+// No other replica swings, so that peak is also the fullest hour of each disk.
 func TestDiskUsage_AgreesAcrossDataSources(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())
@@ -63,8 +63,8 @@ func TestDiskUsage_AgreesAcrossDataSources(t *testing.T) {
 	fake.ForgetRequests()
 	got := tftest.PickJSON(w.Outputs(), "brokers", "topics", "orders", "why")
 	if diff := cmp.Diff(map[string]string{
-		"brokers": `[[0,3000000000,1000000000,33.33,1203,1502],[1,3000000000,1000000000,33.33,1203,1502],` +
-			`[2,3000000000,1000000000,33.33,1203,1502]]`,
+		"brokers": `[[0,3000000000,1000000000,33.33,1502,1502],[1,3000000000,1000000000,33.33,1502,1502],` +
+			`[2,3000000000,1000000000,33.33,1502,1502]]`,
 		"topics": `[["customers",1200000000,null,null,null,3221225472],` +
 			`["orders",1069200000,0,1000,1685,6568280064]]`,
 		"orders": `[1069200000,0,1000,1685]`,
@@ -147,7 +147,7 @@ func TestDiskUsage_NamesATopicThatHasStoppedDeleting(t *testing.T) {
 	}
 }
 
-// The small disks are 38% full, and the topic is going to keep 10.5 days on average instead of 4.
+// The small disks are 38% full, and the topic is going to keep up to 14 days instead of 4.
 func TestDocs_NightlyChecksNoticeTraffic(t *testing.T) {
 	t.Parallel()
 	fake := kafkatest.StartFake(t, tieredFake())

@@ -15,7 +15,8 @@ import (
 
 // ruleCase is one change, its verdict, and the whole MiB that all covered topics then count. The sources are
 // docs/guides/storage-limit.md and its reference. A full replica has a segment of 4 MiB beyond its retention, and one
-// that the plan does not grow has half a segment. The provider adds its own diagnostics about missing evidence.
+// that the plan does not grow has half a segment in that total. The provider adds its own diagnostics about missing
+// evidence.
 type ruleCase struct {
 	name     string
 	cluster  *fixture

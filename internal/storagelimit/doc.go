@@ -15,7 +15,8 @@
 //
 // Package traffic says how fast a partition is written. To follow a change from there, read size.go (how sizes add
 // up), topic.go (how large its replicas become), added_partitions.go (what more partitions change), booking.go (what
-// the topic counts), demand.go (where it counts) and constraint.go (the verdict).
+// the topic counts), demand.go (where it counts), fullest_hour.go (what segments add to a disk) and constraint.go (the
+// verdict).
 //
 // [CheckHealth] is the nightly check. It assumes even traffic, so cycles make it less exact. In
 // TestSimulation_HoursLeftMatchWhatHappens with KAFKASTORAGE_CASES=5000, the time left is within 20% for 2,296 of 2,327

@@ -72,11 +72,11 @@ func forecastScenarios() []scenario {
 	add("another topic's bulk load", loaded, measured, passes, "", tiny)
 	add("its own bulk load", loaded, measured, mayFill, "its records also show", change("a", kept(14), 0))
 
-	weekly := disks(200)
-	for i := range 14 { // each peaks at 14.3 MiB, but never all at once
-		weekly.written(fmt.Sprint("t", i), kept(7, "segment.bytes=1073741824"), slices.Repeat([]int64{1050}, 7)...)
+	apart := disks(200)
+	for i := range int64(14) { // each peaks at 14.3 MiB, but never all at once
+		apart.aged(fmt.Sprint("t", i), kept(7, "segment.bytes=1073741824"), 1050<<10, 7*day+i*day/2)
 	}
-	add("other topics count their average", weekly, measured, passes, "", tiny)
+	add("topics that roll at different times count their average", apart, measured, passes, "", tiny)
 
 	for _, records := range []int64{0, 7} {
 		f := disks(200).with("a", kept(7), 0, 0).

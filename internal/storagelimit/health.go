@@ -102,7 +102,7 @@ func (l *Ledger) describeGaps() (sentences []string) {
 	return sentences
 }
 
-// BrokerSize is what a broker's disks are going to hold, on average and with every replica at its peak.
+// BrokerSize is what a broker's disks are going to hold, in their fullest hour and with every replica at its peak.
 type BrokerSize struct{ ExpectedBytes, PeakBytes int64 }
 
 func (l *Ledger) brokerSizes() map[int64]BrokerSize {

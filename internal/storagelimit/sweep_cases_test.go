@@ -37,6 +37,12 @@ func (c sweepConfig) outlastsAYear() bool {
 	return c.localMs == likeTotal && (c.ms == unlimited || c.ms > 365*day)
 }
 
+// keepsAtMostADay is also about the retention on the brokers.
+func (c sweepConfig) keepsAtMostADay() bool {
+	isShort := func(ms int64) bool { return ms >= 0 && ms <= day }
+	return isShort(c.ms) || isShort(c.localMs)
+}
+
 func (c *sweepConfig) endTiering() {
 	c.tiered, c.stopsCopies, c.localMs, c.localBytes = false, false, likeTotal, likeTotal
 }

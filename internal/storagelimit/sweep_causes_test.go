@@ -20,7 +20,7 @@ var sweepCauses = map[sweepProbe][]*sweepCause{
 	aboveTheLimit: {
 		{
 			name:  "the plan adds at most 1% to the peak, or only recreates the topic",
-			short: 777, full: 7829, isIntended: true,
+			short: 774, full: 7806, isIntended: true,
 			explains: func(m sweepMiss) bool {
 				// A replacement with the same settings only makes the segments of all partitions roll together.
 				same := m.planned
@@ -37,11 +37,17 @@ var sweepCauses = map[sweepProbe][]*sweepCause{
 			},
 		},
 		{
-			name:  "unchanged partitions fill their segments at once",
-			short: 203, full: 2164,
+			name:  "segments fill together in a budget",
+			short: 53, full: 568,
 			explains: func(m sweepMiss) bool {
-				growsOtherwise := m.hasNeighbor || m.addsPartitions() || m.addsReplicas() || m.raisesTraffic()
-				return growsOtherwise && m.isRightFor(m.peak-m.segmentsOf(m.today.sweepConfig)/2)
+				return m.quota != diskQuota && m.lacksHalfASegment()
+			},
+		},
+		{
+			name:  "segments fill together in a compacted or changed topic",
+			short: 6, full: 41,
+			explains: func(m sweepMiss) bool {
+				return (m.today.compacts || len(m.earlier)+len(m.edits) > 0) && m.lacksHalfASegment()
 			},
 		},
 		{
@@ -103,14 +109,14 @@ var sweepCauses = map[sweepProbe][]*sweepCause{
 		},
 		{
 			name:  "the larger of the current and the planned size counts",
-			short: 42, full: 453, isIntended: true,
+			short: 48, full: 516, isIntended: true,
 			explains: func(m sweepMiss) bool {
 				return m.isRightFor(m.peakWithoutPlan())
 			},
 		},
 		{
 			name:  "the replication factor rises together with more partitions or a lower retention",
-			short: 1, full: 11,
+			short: 1, full: 14,
 			explains: func(m sweepMiss) bool {
 				return m.addsReplicas() && (len(m.edits) > 1 || m.gotPartitions())
 			},
@@ -124,7 +130,7 @@ var sweepCauses = map[sweepProbe][]*sweepCause{
 		},
 		{
 			name:  "a topic at its size limit gets more partitions",
-			short: 1, full: 47,
+			short: 3, full: 66,
 			explains: func(m sweepMiss) bool {
 				return (m.addsPartitions() || m.gotPartitions()) && m.today.isAtSizeLimit()
 			},
@@ -139,7 +145,7 @@ var sweepCauses = map[sweepProbe][]*sweepCause{
 		},
 		{
 			name:  "traffic counts twice after partitions were added",
-			short: 0, full: 5,
+			short: 0, full: 7,
 			explains: func(m sweepMiss) bool {
 				return m.gotPartitions() &&
 					(m.today.compacts || m.today.tiered || m.replaces() || m.isRightFor(m.peak+m.segmentsOf(m.created)))
@@ -152,5 +158,18 @@ var sweepCauses = map[sweepProbe][]*sweepCause{
 				return m.raisesTraffic() && m.planned.outlastsAYear()
 			},
 		},
+		{
+			name:  "old and added partitions are taken to peak together",
+			short: 0, full: 13,
+			explains: func(m sweepMiss) bool {
+				return m.quota == diskQuota && m.addsPartitions() && m.planned.keepsAtMostADay()
+			},
+		},
 	},
+}
+
+// lacksHalfASegment reports whether the averages of the replicas that the plan does not grow explain a silent pass.
+func (m sweepMiss) lacksHalfASegment() bool {
+	growsOtherwise := m.hasNeighbor || m.addsPartitions() || m.addsReplicas() || m.raisesTraffic()
+	return growsOtherwise && m.isRightFor(m.peak-m.segmentsOf(m.today.sweepConfig)/2)
 }

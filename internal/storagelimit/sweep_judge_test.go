@@ -37,25 +37,35 @@ func (c sweepConfig) spec(name string, bytesPerDay int64) plan.TopicSpec {
 	}
 }
 
+func (c sweepConfig) state() plan.State {
+	own := c.spec("", 0).Settings
+	return plan.State{
+		Partitions: c.partitions, ReplicationFactor: c.replicas, MaxReplicas: c.replicas,
+		Overrides: own, Settings: own.Over(topicconfig.KafkaDefaults()),
+	}
+}
+
 // measure returns what the provider reads from a cluster that has the topic.
 func (t *steadyTopic) measure(diskBytes int64) *fixture {
-	f, own := newFixture(3, diskBytes), t.spec("t", 0).Settings
-	f.Topics["t"] = plan.State{
-		Partitions: t.partitions, ReplicationFactor: t.replicas, MaxReplicas: t.replicas,
-		Overrides: own, Settings: own.Over(f.NewTopic.Settings),
-	}
+	f := newFixture(3, diskBytes)
+	f.Topics["t"] = t.state()
 	for id := range t.partitions {
 		disks := []int{0, 1, 2, 0, 1}[id%3:][:t.replicas]
 		f.addPartition("t", disks, t.logOf(id).localBytes(), measurement.Offsets{})
 	}
 
-	rules, _, _ := retention.ReadDiskRules(own)
-	ms, bytes := rules.OnBrokers()
-	f.Offsets = traffic.ReadOffsets(t, []traffic.Topic{{
-		Name: "t", Partitions: t.partitions, Stored: f.Disks.Topics["t"], IsTiered: t.tiered, IsCompacted: t.compacts,
-		RetentionMs: ms, RetentionBytes: bytes,
-	}})
+	f.readOffsets("t", t.sweepConfig, t)
 	return f
+}
+
+// readOffsets replaces the offsets of a topic with those that the provider finds in simulated logs.
+func (f *fixture) readOffsets(name string, c sweepConfig, logs traffic.Leaders) {
+	rules, _, _ := retention.ReadDiskRules(f.Topics[name].Overrides)
+	ms, bytes := rules.OnBrokers()
+	f.Offsets[name] = traffic.ReadOffsets(logs, []traffic.Topic{{
+		Name: name, Partitions: c.partitions, Stored: f.Disks.Topics[name], IsTiered: c.tiered, IsCompacted: c.compacts,
+		RetentionMs: ms, RetentionBytes: bytes,
+	}})[name]
 }
 
 // planAt plans with a limit of which the true peak fills the given part. It also returns the bytes that all topics

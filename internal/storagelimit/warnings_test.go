@@ -50,9 +50,9 @@ func TestCheck_WhichCallsGetAMessage(t *testing.T) {
 			[]string{"15 partitions", "5 replicas"},
 		},
 		{
-			"only warnings, for 282 and 74 of 300 MiB", unused, lenient,
+			"only warnings, for 284 and 74 of 300 MiB", unused, lenient,
 			changes{raisesRate(mibPerDay(40)), change("b", timed(7), mibPerDay(10))},
-			[]string{"119%"},
+			[]string{"120%"},
 		},
 		{ // DESIGN.md names this exception to the rule that the order does not matter.
 			"tiered storage resources are planned before their topics' rates", busy, measured,
