@@ -97,7 +97,8 @@ func TestRealStorageLimit_SegmentsFillTogether(t *testing.T) {
 		})
 	}
 
-	w.ExpectError(writing("new", 3.7, 7, mebibyte), titleLimit, `set "retention.ms" = "259200000"`)
+	w.ExpectError(writing("new", 3.7, 7, mebibyte), titleLimit, `set "retention.ms" = "259200000"`,
+		"of it because segments fill together")
 	w.Converge(writing("new", 3.7, 3, mebibyte))
 }
 

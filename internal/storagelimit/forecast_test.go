@@ -77,6 +77,8 @@ func forecastScenarios() []scenario {
 		apart.aged(fmt.Sprint("t", i), kept(7, "segment.bytes=1073741824"), 1050<<10, 7*day+i*day/2)
 	}
 	add("topics that roll at different times count their average", apart, measured, passes, "", tiny)
+	add("topics that were created together count their peak", createdTogether(), measured, rejected,
+		"because segments fill together", change("new", timed(7), mibPerDay(38)))
 
 	for _, records := range []int64{0, 7} {
 		f := disks(200).with("a", kept(7), 0, 0).

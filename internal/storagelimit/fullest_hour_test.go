@@ -6,6 +6,9 @@ package storagelimit_test
 import (
 	"errors"
 	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
@@ -183,4 +186,92 @@ func TestFullestHour_CountsAfterwards(t *testing.T) {
 
 	longer := overviewOf(storing(stock(), 25*mib, 8, 8), measured, change("t0", stock("retention.ms=1209600000"), 0))
 	expectMiB(t, "a longer retention", longer.Fills[0].After, (21+14)*25)
+}
+
+// namedBytes returns the MiB in the first group of a pattern, or 0 if the text does not match.
+func namedBytes(t *testing.T, pattern, text string) int64 {
+	t.Helper()
+	match := regexp.MustCompile(pattern).FindStringSubmatch(text)
+	if match == nil {
+		return 0
+	}
+
+	mebibytes, err := strconv.ParseFloat(match[1], 64)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return int64(mebibytes) * mib
+}
+
+// Half a segment is 3.5 days of traffic, and is named from 2% of the disk on, which is 20 MiB.
+func TestFullestHour_IsNamedInTheFigures(t *testing.T) {
+	t.Parallel()
+	raised := raisesRate(mibPerDay(10))
+	for _, test := range []struct {
+		name     string
+		cluster  *fixture
+		settings storagelimit.Settings
+		other    []storagelimit.Proposal
+		want     int64
+	}{
+		{"created together", createdTogether(), measured, nil, 3.5 * 50},
+		{"part of it is already stored", storing(stock(), 50*mib, 12), measured, nil, 2 * 50},
+		{"just over 2%", storing(stock(), 6*mib, 8), measured, nil, 3.5 * 6},
+		{"just under 2%", storing(stock(), 5*mib, 8), measured, nil, 0},
+		{"rolling on different days", staggered(8 * mib), measured, nil, 0},
+		{"a budget", createdTogether(), measuredBudgetOf(3000), nil, 0},
+		{"an earlier plan's declared rate", storing(stock(), 0, 0), measured, declaring(1, 50), 3.5 * 50},
+		{
+			"a rate that this plan declares", createdTogether().with("t", stock(), 0, 0), measured,
+			[]storagelimit.Proposal{raised},
+			3.5 * 50,
+		},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			_, problems := test.cluster.plan(test.settings, append(test.other, adding(900))...)
+			got, detail := verdict(problems)
+			if got != rejected {
+				t.Fatalf("%q\n%s", got, detail)
+			}
+
+			const row = `existing topics will add .*\((\S+) MiB of it because segments fill together\)`
+			expectMiB(t, "the named amount", namedBytes(t, row, detail), test.want)
+		})
+	}
+}
+
+// The disks are at 52%, and reach 14 × 65 = 910 MiB instead of their average of 10.5 × 65.
+func TestFullestHour_IsNamedByTheNightlyCheck(t *testing.T) {
+	t.Parallel()
+	text := strings.Join(storing(stock(), 65*mib, 8).health(measured).Problems, "\n")
+
+	const sentence = `^Broker 0 is at 52%, .* 5 days\. Segments that fill together add (\S+) MiB to its expected size`
+	expectMiB(t, text, namedBytes(t, sentence, text), 7*65/2)
+}
+
+// This is the guide's advice, on the simulated log of the sweep. A topic with Kafka's defaults gets 65 MiB a day.
+func TestFullestHour_DailySegmentsFreeTheRoomWithinOneRetention(t *testing.T) {
+	t.Parallel()
+	defaults := sweepConfig{
+		partitions: 3, replicas: 3, ms: 7 * day, bytes: unlimited, segmentMs: 7 * day, segmentBytes: gib,
+	}
+	daily := defaults
+	daily.segmentMs = day
+
+	for days := int64(7); days < 14; days++ {
+		t.Run(fmt.Sprint("after ", days, " days"), func(t *testing.T) {
+			played := steadyTopic{bytesPerDay: 65 * mib}.with(defaults)
+			played.wait(days*day + hour)
+
+			_, problems := played.measure(1000*mib).plan(strictly(measured), change("t", daily.state(), 0))
+			if len(problems) > 0 {
+				t.Errorf("the edit does not pass: %+v", problems)
+			}
+
+			played = played.with(daily)
+			expectMiB(t, "the peak of the first week", int64(played.run(7*day))/3, 14*65)
+			expectMiB(t, "the next count", overviewOf(played.measure(1000*mib), measured).Fills[0].Peak, 8*65)
+			expectMiB(t, "the later peak", int64(played.run(28*day))/3, 8*65)
+		})
+	}
 }

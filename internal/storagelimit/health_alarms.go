@@ -79,7 +79,7 @@ func (l *Ledger) describeAlarms(alarms []*alarm) (sentences []string) {
 			continue
 		}
 
-		sentence := first.describeTime() + first.describeCauses()
+		sentence := first.describeTime() + l.describeTogether(first.on) + first.describeCauses()
 		if len(group) > 1 {
 			sentence += fmt.Sprintf(" The same cause affects %s.", nameDisks(group[1:]))
 		}
@@ -207,6 +207,15 @@ func (a *alarm) describeTime() string {
 		return fmt.Sprintf("%s, above its limit of %s.", now, on.describeLimit())
 	}
 	return fmt.Sprintf("%s, and reaches its limit of %s in about %s.", now, on.describeLimit(), roughly(a.hoursLeft))
+}
+
+// describeTogether explains a disk that is expected to get much fuller although no topic grows for good.
+func (l *Ledger) describeTogether(on *constraint) string {
+	bytes := l.togetherOn(on)
+	if !on.isWorthNaming(bytes) {
+		return ""
+	}
+	return fmt.Sprintf(" Segments that fill together add %s to its expected size.", readable(bytes))
 }
 
 func roughly(hours int64) string {

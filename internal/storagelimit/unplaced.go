@@ -109,5 +109,6 @@ func (l load) plus(other load) load {
 	return load{
 		on: l.on, reason: max(l.reason, other.reason), peak: other.peak, added: saturating.Add(l.added, other.added),
 		expected: saturating.Add(l.expected, other.expected), worst: saturating.Add(l.worst, other.worst),
+		together: saturating.Add(l.together, other.together),
 	}
 }
