@@ -131,13 +131,13 @@ func (d *diskUsageDataSource) Schema(_ context.Context, _ datasource.SchemaReque
 						Computed: true, MarkdownDescription: "Used space in percent, rounded down to two decimals.",
 					},
 					"expected_bytes": schema.Int64Attribute{
-						Computed: true, MarkdownDescription: "The space that is used once every topic has filled " +
-							"its retention at its measured write rate, looking at most a year ahead. Reservations " +
-							"and declared rates are not included.",
+						Computed: true, MarkdownDescription: "The space that is used in each disk's fullest hour, " +
+							"once every topic has filled its retention at its measured write rate, looking at most " +
+							"a year ahead. Reservations and declared rates are not included.",
 					},
 					"worst_case_bytes": schema.Int64Attribute{
 						Computed: true, MarkdownDescription: "Like `expected_bytes`, but with every replica just " +
-							"before Kafka deletes a segment, which adds about half a segment. Unlike a plan's " +
+							"before Kafka deletes a segment, which adds up to half a segment. Unlike a plan's " +
 							"[worst case](../guides/storage-limit-reference.md#the-two-numbers), it assumes the " +
 							"usual write rates.",
 					},
