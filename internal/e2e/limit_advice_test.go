@@ -128,8 +128,9 @@ func TestAdvice_CapsOnlyTheTopicsThatMatter(t *testing.T) {
 			slices.Concat(busy, newTopic("zaudit", 10, 1, 365)),
 			[]string{`(6 days) on these 8 new topics: "busy0"`, `Leave topic "zaudit" as planned.`},
 		},
-		"the margin is not worth a cut": { // the audit topic has 3 GiB, which only fit in the margin
-			slices.Concat(equalTopics("busy", 8, 65_000, twoWeeks), newTopic("zaudit", 100, 1, 365)),
+		// Six days are 247 of the 259 GiB that are left. The audit topic has 3 GiB, which only fit in the margin of 10.
+		"the margin is not worth a cut": {
+			slices.Concat(equalTopics("busy", 8, 62_300, twoWeeks), newTopic("zaudit", 100, 1, 365)),
 			[]string{`(6 days) on these 8 new topics: "busy0"`, `Leave topic "zaudit" as planned.`},
 		},
 		"the deepest cut is named first": { // 365 days are 39 GiB, and each of the others has 69

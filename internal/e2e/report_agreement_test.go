@@ -24,18 +24,23 @@ func TestReport_AgreesWithTheWarnings(t *testing.T) {
 	applied := logs + orders + payments("")
 
 	expectReports(t, applied, "", []reportCase{
-		{ // 600 + 12 × 101 GiB of 1,024
+		{ // 611.5 + 12 × 101 GiB of 1,024
 			name: "a size limit without a rate", provider: onDisks, omits: []string{"Fits"},
 			planned: applied + keptFor("new", 7, `"retention.bytes" = 107374182400`, "replication_factor = 3"),
-			want:    []string{"**Passes with a storage warning.** In the worst case", "broker 0 to 177%. 1 topic"},
+			want:    []string{"**Passes with a storage warning.** In the worst case", "broker 0 to 179%. 1 topic"},
 		},
-		{ // 309 + 8 × 141 + 12 GiB
+		{ // 316 + 8 × 141 + 12 GiB
 			name: "a higher rate", provider: onDisks, planned: keptFor("logs", 8, "", "") + orders + payments(""),
-			want: []string{"broker 0 to 142%. 1 topic"}, omits: []string{"Fits"},
+			want: []string{"broker 0 to 143%. 1 topic"}, omits: []string{"Fits"},
 		},
-		{ // 600 + 7 × 30 GiB
-			name: "compaction frees nothing", provider: onDisks, want: []string{"from 59% to 80%"},
+		{ // the compacted topics store 291 + 93 GiB, and "orders" reaches 14 × 30 + 12
+			name: "compaction frees nothing", provider: onDisks, want: []string{"from 60% to 80%"},
 			planned: keptFor("logs", 7, compact, "") + keptFor("orders", 14, "", "") + payments(""),
+		},
+		{ // the other topics have 390 GiB, and 24 partitions reach 15 GiB and most of a segment
+			name: "added partitions fill a size limit", provider: onDisks, want: []string{"from 60% to 76%"},
+			planned: logs + payments("") +
+				topic("orders", 24, `config = { "retention.ms" = 1209600000, "retention.bytes" = 16106127360 }`),
 		},
 		{
 			name: "a compaction lag", provider: inBudget, omits: []string{"Fits"},
@@ -61,25 +66,25 @@ func TestReport_FiguresIncludeTheGuesses(t *testing.T) {
 	t.Parallel()
 	logs, orders := keptFor("logs", 7, "", ""), keptFor("orders", 7, "", "")
 	guessed := manyTopics("new", 24, "replication_factor = 3\nconfig = { \"retention.ms\" = 604800000 }")
-	const with = "With the guessed sizes, the fullest disk goes from 59% to "
+	const with = "With the guessed sizes, the fullest disk goes from 60% to "
 
 	expectReports(t, logs+orders, "", []reportCase{
-		{ // 601 + 24 × 10.24 GiB
+		{ // 611.5 + 24 × 10.24 GiB
 			name: "only guesses", provider: onDisks, planned: logs + orders + guessed,
-			want: []string{with + "83%", "| 58.7% | 82.7% | 82.7% |"},
+			want: []string{with + "84%", "| 59.8% | 83.8% | 83.8% |"},
 		},
-		{ // "orders" frees 216 GiB, but not before the peak
+		{ // "orders" frees 220.6 GiB, but not before the peak
 			name: "a deletion", provider: onDisks, planned: logs + guessed,
-			want: []string{with + "62%", "| 58.7% | 61.6% | 82.7% |"},
+			want: []string{with + "63%", "| 59.8% | 62.2% | 83.8% |"},
 		},
-		{ // three days and half a segment in each partition are 96 GiB, so "orders" frees 120
+		{ // "orders" frees four days, which are 120 GiB
 			name: "a saving", provider: onDisks, planned: logs + keptFor("orders", 3, "", "") + guessed,
-			want: []string{with + "71%", "| 58.7% | 70.9% | 82.7% |"},
+			want: []string{with + "72%", "| 59.8% | 72.0% | 83.8% |"},
 		},
 		{
 			name: "a topic that is not counted", provider: onDisks,
 			planned: keptFor("logs", 7, `"compression.type" = "uncompressed"`, "") + orders + guessed,
-			want:    []string{"Counting only what is known or guessed, the fullest disk goes from 59% to 83%"},
+			want:    []string{"Counting only what is known or guessed, the fullest disk goes from 60% to 84%"},
 		},
 	})
 }
@@ -254,27 +259,27 @@ func TestReport_RepeatsTheMessage(t *testing.T) {
 			name: "a partition limit", quota: "max_partitions = 40", planned: topic("new", 30, ""),
 			line: []string{"does not fit.** With topic `new`, the topics would have 60 partitions", "is 40."},
 		},
-		{ // each guess is 1% of a disk
+		{ // each guess adds 1% to a disk at 59.7%
 			name: "guessed sizes", quota: "limit_percent = 65", planned: manyTopics("new", 8, replicas), changed: 8,
-			line:      []string{"This plan would fill broker 0 to 67%", "above the limit of 65%"},
+			line:      []string{"This plan would fill broker 0 to 68%", "above the limit of 65%"},
 			elsewhere: []string{"| +30.7 GiB (a guess) |"}, omits: []string{"not checked", "figures omit"},
 		},
 		{
 			name: "a guess that passes", planned: topic("new", 1, replicas), omits: []string{"figures omit", "Fits"},
 			line: []string{"**Storage was only guessed** for 1 topic", "With the guessed sizes, the fullest disk"},
 		},
-		{ // 600 + 7 × 70.4 + 12 GiB are 107.9%
+		{ // 611.5 + 7 × 70.4 + 12 GiB are just over 109%
 			name:    "an ordinary rejection",
 			planned: keptFor("new", 7, "", replicas+"throughput_bytes_per_second = 875000"),
-			line:    []string{"would fill broker 0 to 108%. The limit is 85%. At least 1 topic would change.\n"},
+			line:    []string{"would fill broker 0 to 110%. The limit is 85%. At least 1 topic would change.\n"},
 		},
-		{ // 600 + 3 × 301 GiB
+		{ // 611.5 + 3 × 301 GiB
 			name: "a worst case", planned: large,
-			line: []string{"storage warning.** In the worst case, the plan so far fills broker 0 to 147%."},
+			line: []string{"storage warning.** In the worst case, the plan so far fills broker 0 to 148%."},
 		},
 		{
 			name: "a worst case above the limit", quota: "limit_percent = 55", planned: large,
-			line:      []string{"to be 60% full. The limit is 55%.", "fills broker 0 to 147%."},
+			line:      []string{"to be 61% full. The limit is 55%.", "fills broker 0 to 148%."},
 			elsewhere: []string{"Warning: " + titleMayRunOut},
 		},
 		{
@@ -301,7 +306,8 @@ func TestReport_RepeatsTheMessage(t *testing.T) {
 	}
 }
 
-// The disks are 44% full. In its seven days, the topic would grow to 1,575 GiB.
+// The disks are 44% full. In its seven days, the topic would grow to 1,575 GiB, and to 1,588 just before its 12
+// partitions each lose a segment. With the lower size limit, they peak at 12 × (53 + 1) = 648 GiB.
 func TestReport_TellsAForecastFromToday(t *testing.T) {
 	testenv.SkipShort(t)
 	t.Parallel()
@@ -316,7 +322,7 @@ func TestReport_TellsAForecastFromToday(t *testing.T) {
 	file := reportTo(w)
 
 	for gibibytes, want := range map[int64][]string{
-		53: {"ends a forecast excess.", "The forecast for the fullest disk goes from 155% to 63%"},
+		53: {"ends a forecast excess.", "The forecast for the fullest disk goes from 156% to 64%"},
 		90: {"**Passes, but storage is expected to exceed the limit.**", "The forecast for the fullest disk goes"},
 	} {
 		w.ExpectPlan(keptFor("young", 7, fmt.Sprint(`"retention.bytes" = `, gibibytes<<30), ""), "1 to add")
