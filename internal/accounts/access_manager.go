@@ -154,11 +154,11 @@ func (m *aclManager) delete(ctx context.Context, acls []access.ACL) []problem.Pr
 
 func (m *aclManager) finishWrite(ctx context.Context, action string, acls []access.ACL, err error) []problem.Problem {
 	switch {
-	case errors.Is(err, kafka.ErrACLsNotVisible):
+	case errors.Is(err, kafka.ErrACLsNotVisible) && !errors.Is(err, context.Canceled):
 		return []problem.Problem{problem.Errorf("", "ACL change is not visible",
 			"Check whether another tool manages these ACLs, then plan again: %s", problem.Sentence(err))}
 	case err != nil:
-		return m.requestFailure(err, titleACLWrite, "Alter")
+		return m.writeFailure(err, "the ACLs of "+acls[0].Principal, titleACLWrite, "Alter")
 	}
 
 	m.changes.Record(ctx, action, acls[0].Principal)

@@ -119,3 +119,11 @@ func (a admin) requestFailure(err error, title, operation string) []problem.Prob
 	}
 	return []problem.Problem{tfrun.ConnectionProblem(err, a.settings)}
 }
+
+// writeFailure is like requestFailure, for a request that changes what the subject names.
+func (a admin) writeFailure(err error, subject, title, operation string) []problem.Problem {
+	if errors.Is(err, context.Canceled) {
+		return []problem.Problem{tfrun.InterruptedWrite("change " + subject)}
+	}
+	return a.requestFailure(err, title, operation)
+}

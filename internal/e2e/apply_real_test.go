@@ -121,3 +121,25 @@ func TestRealTopic_ImportsAnEmptyCleanupPolicy(t *testing.T) {
 	w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	w.ExpectError(topic("t", 1, ""), titleNotAllowed, `"cleanup.policy" = ""`)
 }
+
+// The broker deletes the topic, and Ctrl-C arrives before the provider has seen that.
+func TestRealApply_InterruptedDeletionShowsInTheNextPlan(t *testing.T) {
+	testenv.SkipShort(t)
+	c := freshReal(t, realRelayed)
+	w := tftest.WithProvider(t, providerBlock(c.Bootstrap(), "advice = false"))
+	w.Converge(topic("t", 1, ""))
+
+	w.Write("")
+	expectInterrupted(t, interruptAt(w, c.Relay, "DeleteTopics", func() func() int {
+		return c.Relay.Disturb(t, kafkatest.Disturbance{Request: "Metadata", Topic: "t", How: kafkatest.Ignore})
+	}))
+
+	c.Settle(t)
+	if c.has("t") {
+		t.Fatal("the topic still exists")
+	}
+	w.Plan(tftest.NoChanges)
+
+	w.Write(topic("t", 1, ""))
+	w.Plan(tftest.Changes).Contains(t, "1 to add, 0 to change, 0 to destroy")
+}

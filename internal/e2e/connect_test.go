@@ -95,6 +95,7 @@ func TestConnection_InterruptEndsTheWait(t *testing.T) {
 	if got.Code != tftest.Failure {
 		t.Errorf("exit %d:\n%s", got.Code, got.Text)
 	}
+	got.Omits(t, "cannot be reached", "may have executed")
 }
 
 // The same apply may create the cluster and its password. Invalid settings are then reported before any write.

@@ -51,6 +51,7 @@ const (
 	titleSetting        = "Invalid topic setting"
 	titleUnknownSetting = "Unknown topic setting"
 	titlePolicy         = "Topic violates a cluster policy"
+	titleInterrupted    = "Request to Kafka was interrupted"
 	titleRejected       = "Kafka rejected the request to"
 	titleNotStored      = "Cluster did not store the requested value"
 	titleOutlives       = "Records outlive retention.ms"

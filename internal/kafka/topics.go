@@ -152,7 +152,7 @@ func (t *Topics) Change(ctx context.Context, name string, change topicconfig.Alt
 	switch {
 	case err == nil:
 		return nil
-	case lost != nil:
+	case lost != nil && !isCancelled(err): // after an interrupt, the broker may merely lag
 		return lost
 	}
 

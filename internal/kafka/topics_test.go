@@ -448,3 +448,19 @@ func failure(err error) error {
 	}
 	return err
 }
+
+// A broker that still shows the old value at the moment of an interrupt may merely lag.
+func TestChange_InterruptIsNoLostSetting(t *testing.T) {
+	t.Parallel()
+	inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
+		fake.CreateTopic(t, "t", 1, nil)
+		client := opened(t, fake, 30*time.Second)
+		fake.DiscardSettings("t")
+
+		ctx, cancel := context.WithCancel(t.Context())
+		time.AfterFunc(5*time.Second, cancel)
+		if err := client.Topics.Change(ctx, "t", set("retention.ms", "2")); !errors.Is(err, context.Canceled) {
+			t.Error(err)
+		}
+	})
+}

@@ -57,6 +57,8 @@ type Disturbance struct {
 	Skip int
 	// Times is the number of requests to affect. 0 affects all until the fault is removed.
 	Times int
+	// OnHit, unless it is nil, is called before the cluster receives an affected request.
+	OnHit func()
 }
 
 // Disturb installs a network fault. The returned function removes it and reports how many requests it affected.
@@ -313,7 +315,12 @@ func (c *wireConn) readFrame() error {
 		return err
 	}
 
-	switch d := c.wire.faultFor(c.address, frame); {
+	d := c.wire.faultFor(c.address, frame)
+	if d != nil && d.OnHit != nil {
+		d.OnHit()
+	}
+
+	switch {
 	case d == nil:
 	case d.How == CutBefore:
 		return errors.Join(io.EOF, c.Close())

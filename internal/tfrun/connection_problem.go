@@ -4,6 +4,7 @@
 package tfrun
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"strings"
@@ -34,6 +35,9 @@ func describeConnectionFailure(err error, settings providerconfig.Settings) prob
 	case errors.Is(err, ErrNoServers):
 		return problem.Errorf("", "No Kafka cluster is configured",
 			"Set bootstrap_servers in the provider block%s.", providerconfig.EnvironmentHint("bootstrap_servers"))
+	case errors.Is(err, context.Canceled):
+		return problem.Errorf("", titleInterrupted,
+			"The run was canceled while the provider waited for Kafka. Plan again to see the current state.")
 	case errors.As(err, &unsupported):
 		return problem.Errorf("", plan.TitleTooOld,
 			"Upgrade the brokers: the cluster at %s does not support %s requests. The provider needs Kafka 2.2 or "+
@@ -62,6 +66,16 @@ func describeConnectionFailure(err error, settings providerconfig.Settings) prob
 	}
 
 	return problem.Errorf("", "Kafka cluster cannot be reached", "%v.", err)
+}
+
+const titleInterrupted = "Request to Kafka was interrupted"
+
+// InterruptedWrite explains a write that ended with [context.Canceled], as after Ctrl-C. action completes "the request
+// to".
+func InterruptedWrite(action string) problem.Problem {
+	return problem.Errorf("", titleInterrupted,
+		"The run was canceled, but Kafka may have executed the request to %s. Plan again to see the current state.",
+		action)
 }
 
 // describeConnection describes the TLS, SASL and proxy settings of a connection.
