@@ -53,6 +53,9 @@ func (u *Usage) readGroups(ctx context.Context) consumerGroups {
 			groups.incomplete = true
 			delete(listed, name)
 		}
+
+		// The library names the topics from its cache, and fails those that [Usage.Logs] removes at the same moment.
+		groups.incomplete = groups.incomplete || response.Fetched.Error() != nil
 	}
 	assigned, err := u.assignments(ctx, listed)
 	groups.incomplete = groups.incomplete || err != nil
