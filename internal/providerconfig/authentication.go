@@ -171,6 +171,9 @@ func (r *settingsReader) aws() conn.AWS {
 	if bySDK && r.source["sasl.aws.role_arn"] == "AWS_ROLE_ARN" {
 		settings.RoleARN = "" // the SDK already assumes this role, and most roles may not assume themselves
 	}
+	if source := r.source["sasl.aws.role_arn"]; settings.RoleARN != "" && source != FromConfiguration {
+		settings.RoleVariable = source
+	}
 
 	r.needs("sasl.aws.access_key", "sasl.aws.secret_key")
 	r.needs("sasl.aws.secret_key", "sasl.aws.access_key")

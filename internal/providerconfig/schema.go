@@ -51,7 +51,10 @@ var providerArguments = append([]argument{
 		"SOCKS5 proxy for all broker connections: `socks5://[user:password@]host[:port]`, or the same with " +
 			"`socks5h`. Default port: 1080.",
 	},
-	{"request_timeout", kindString, "", "Timeout for each request, from `100ms` to `30m`. Default: `30s`."},
+	{
+		"request_timeout", kindString, "",
+		"Timeout for each request, from `100ms` to `30m`. Fetching credentials may take a third. Default: `30s`.",
+	},
 	{"platform", kindString, "", "Kind of cluster, one of " + platform.Choices() + ". Default: `kafka`."},
 	{
 		"plan_validation", kindString, "",

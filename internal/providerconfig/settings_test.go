@@ -194,7 +194,7 @@ func TestConnectionSettings(t *testing.T) {
 			environment: "KAFKA_SASL_IAM_AWS_REGION=r AWS_ROLE_ARN=arn AWS_ROLE_SESSION_NAME=n",
 			want: aws(conn.AWS{
 				Region: "r", AccessKey: "a", SecretKey: secret("s"), SessionToken: secret("t"),
-				RoleARN: "arn", RoleSessionName: "n", ExternalID: "e",
+				RoleARN: "arn", RoleVariable: "AWS_ROLE_ARN", RoleSessionName: "n", ExternalID: "e",
 			}),
 		},
 		{

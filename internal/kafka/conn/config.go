@@ -37,3 +37,10 @@ type Config struct {
 
 // attemptTimeout limits one attempt of a request, which leaves time to fail over.
 func (c Config) attemptTimeout() time.Duration { return c.RequestTimeout / 2 }
+
+// dialTimeout limits connecting to one broker, so that several can be tried within the request timeout.
+func (c Config) dialTimeout() time.Duration { return min(10*time.Second, c.RequestTimeout/3) }
+
+// credentialsTimeout limits fetching a token or AWS credentials, which is part of one attempt. It has no cap, because
+// the source may wait for a person.
+func (c Config) credentialsTimeout() time.Duration { return c.RequestTimeout / 3 }

@@ -43,7 +43,7 @@ func respondWith(code int, contentType, body string) http.HandlerFunc {
 	}
 }
 
-// The error names the endpoint and its response, arrives within the step timeout, and contains no secret. Redirects are
+// The error names the endpoint and its response, arrives within its timeout, and contains no secret. Redirects are
 // not followed, to protect the client secret.
 func TestTokenEndpoint_ReportsFailures(t *testing.T) {
 	const json = "application/json"
