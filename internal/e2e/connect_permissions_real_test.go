@@ -107,3 +107,20 @@ func paymentTopics(name string, partitions, replicas int) string {
 		tiered(reference, fmt.Sprintf("local_retention_bytes = %d%s", 1_000_000*partitions, allowRemoteDeletion)) +
 		"data \"kafkastorage_cluster\" \"this\" {}\ndata \"kafkastorage_topics\" \"this\" {}\n"
 }
+
+// The brokers validate the topic during the plan, when its ACL does not exist yet.
+func TestRealPermissions_OwnGrantIsAppliedFirst(t *testing.T) {
+	testenv.SkipShort(t)
+	c := freshSecure(t)
+	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"Alter", "Describe", "DescribeConfigs"}})
+	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, "default_deny = true"))
+	both := tftest.Access("own", "User:"+kafkatest.UserWriter, `topics = { all = ["t"] }`) +
+		topic("t", 1, "depends_on = [kafkastorage_access.own]")
+
+	w.ExpectError(both, "Not authorized to create the topic", "--operation Create", "first, with -target")
+
+	w.Apply(tftest.Success, "-target=kafkastorage_access.own")
+	c.Settle(t)
+	w.Converge(both)
+	w.Destroy(tftest.Success)
+}
