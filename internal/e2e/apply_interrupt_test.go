@@ -55,7 +55,7 @@ func TestApply_InterruptedWriteIsNotRejected(t *testing.T) {
 	const alter = "IncrementalAlterConfigs"
 	plain, acl := topic("t", 1, ""), tftest.Access("t", "User:app", tftest.ReadTopics("t"))
 	withTiers := plain + tiered(reference, tieringInResource)
-	user := tftest.ScramUser("t", "app", "SCRAM-SHA-512", `password = "of-a-test"`)
+	user := tftest.ScramUser("t", "app", "512", `password = "of-a-test"`)
 	quota := tftest.UserQuota("t", "app", 1024, "")
 
 	for _, test := range []struct{ name, before, after, write, read string }{
