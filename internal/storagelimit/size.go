@@ -13,7 +13,7 @@ import (
 type size struct {
 	// expected and peak are at the expected rate. peak is the size just before Kafka deletes a segment. expected is
 	// that peak if the plan adds or grows the replica, and otherwise the average, which is half a segment less.
-	// On a disk, [projection.atFullest] then raises the sum of the averages.
+	// On a disk, [rhythm.atFullest] then raises the sum of the averages.
 	expected, peak int64
 	// worst is the peak at the high rate. It only counts where the plan grows the topic.
 	worst int64
