@@ -186,6 +186,24 @@ func TestFullestHour_CountsAfterwards(t *testing.T) {
 
 	longer := overviewOf(storing(stock(), 25*mib, 8, 8), measured, change("t0", stock("retention.ms=1209600000"), 0))
 	expectMiB(t, "a longer retention", longer.Fills[0].After, (21+14)*25)
+
+	compacts := change("t0", stock("cleanup.policy=compact,delete"), 0)
+	compacted := overviewOf(storing(stock(), 50*mib, 8), measured, compacts)
+	expectMiB(t, "compaction, which may free nothing", compacted.Fills[0].After, 14*50)
+}
+
+// Kafka may put the added partition on any disk, so each counts a share of it.
+func TestFullestHour_CountsUnplacedReplicasAfterwards(t *testing.T) {
+	t.Parallel()
+	single := func(partitions int64) plan.State {
+		return topic(partitions, 1, 7*day, unlimited, "segment.bytes=1073741824")
+	}
+
+	var sum int64
+	for _, disk := range overviewOf(storing(single(1), 50*mib, 8), measured, change("t0", single(2), 0)).Fills {
+		sum += disk.After
+	}
+	expectMiB(t, "the sum of the disks", sum, 14*50)
 }
 
 // namedBytes returns the MiB in the first group of a pattern, or 0 if the text does not match.
@@ -221,6 +239,11 @@ func TestFullestHour_IsNamedInTheFigures(t *testing.T) {
 		{"rolling on different days", staggered(8 * mib), measured, nil, 0},
 		{"a budget", createdTogether(), measuredBudgetOf(3000), nil, 0},
 		{"an earlier plan's declared rate", storing(stock(), 0, 0), measured, declaring(1, 50), 3.5 * 50},
+		{
+			"that topic also grows", storing(stock(), 0, 0), measured,
+			[]storagelimit.Proposal{change("t0", stock("retention.ms=691200000"), mibPerDay(50)/3)},
+			3.5 * 50,
+		},
 		{
 			"a rate that this plan declares", createdTogether().with("t", stock(), 0, 0), measured,
 			[]storagelimit.Proposal{raised},
