@@ -227,6 +227,25 @@ func TestAWSMechanism_SupportsAllCredentialSources(t *testing.T) {
 	}
 }
 
+// A pod first assumes its own role. If that is denied, advice about the configured role would mislead.
+func TestAWSMechanism_OnlyBlamesTheRoleThatWasDenied(t *testing.T) {
+	const first, second = "arn:aws:iam::123456789012:role/pod", "arn:aws:iam::123456789012:role/topics"
+	t.Setenv("AWS_ROLE_ARN", first)
+	t.Setenv("AWS_WEB_IDENTITY_TOKEN_FILE", filepath.Join(t.TempDir(), "token"))
+	writeFile(t, os.Getenv("AWS_WEB_IDENTITY_TOKEN_FILE"), "the-web-identity")
+
+	for _, denied := range []string{first, second} {
+		stsServer(t, func(form url.Values) bool { return form.Get("RoleArn") != denied })
+		auth := &awsMechanism{settings: AWS{Region: "eu-west-1", RoleARN: second}, timeout: time.Minute}
+
+		_, _, err := auth.Authenticate(t.Context(), "127.0.0.1:9098")
+		var token *TokenError
+		if !errors.As(err, &token) || strings.Contains(token.Fix, second) != (denied == second) {
+			t.Errorf("%s is denied: %#v", denied, err)
+		}
+	}
+}
+
 func signingTime(t *testing.T, payload []byte) time.Time {
 	t.Helper()
 	var fields map[string]string
