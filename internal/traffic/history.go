@@ -192,4 +192,8 @@ func sum(rates []int64) (total int64) {
 	return total
 }
 
-func median(days []int64) int64 { return slices.Sorted(slices.Values(days))[(len(days)-1)/2] }
+func median(days []int64) int64 {
+	sorted := slices.Clone(days) // slices.Sorted would allocate several times for each partition
+	slices.Sort(sorted)
+	return sorted[(len(sorted)-1)/2]
+}
