@@ -5,6 +5,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
@@ -119,4 +120,8 @@ provider "kafkastorage" {
 
 func importBlock(address, id string) string {
 	return fmt.Sprintf("import {\n  to = %s\n  id = %q\n}\n", address, id)
+}
+
+func oauth(arguments ...string) string {
+	return "sasl {\n mechanism = \"oauthbearer\"\n oauth {\n" + strings.Join(arguments, "\n") + "\n}\n}\n"
 }

@@ -9,7 +9,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"strings"
 	"testing"
 	"time"
 
@@ -174,10 +173,6 @@ const (
 
 func saslBlock(mechanism, user, password string) string {
 	return fmt.Sprintf("sasl {\n mechanism = %q\n username = %q\n password = %q\n}\n", mechanism, user, password)
-}
-
-func oauth(arguments ...string) string {
-	return "sasl {\n mechanism = \"oauthbearer\"\n oauth {\n" + strings.Join(arguments, "\n") + "\n}\n}\n"
 }
 
 const (

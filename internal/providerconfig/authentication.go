@@ -63,7 +63,7 @@ func (r *settingsReader) sasl() *conn.SASL {
 		r.missing("sasl.mechanism", "sasl")
 		return nil
 	case !known:
-		r.invalid("sasl.mechanism", word, "one of "+strings.Join(tfvalue.Names(conn.Mechanisms()), ", "))
+		r.invalidUnquoted("sasl.mechanism", "one of "+strings.Join(tfvalue.Names(conn.Mechanisms()), ", "))
 		return nil
 	}
 
@@ -99,8 +99,8 @@ func (r *settingsReader) oauth() conn.OAuth {
 		variable := r.text(environment)
 		settings.Token = conn.NewSecret(strings.TrimSpace(r.getenv(variable)))
 		if !settings.Token.IsSet() {
-			r.invalid(environment, variable, "the name of an environment variable with a token; this one is empty or "+
-				"not set")
+			r.invalidUnquoted(environment, "the name of an environment variable with a token, not the token itself. "+
+				"The variable of that name is empty or not set")
 		}
 	case url:
 		settings.TokenURL = r.text(url)
@@ -109,7 +109,7 @@ func (r *settingsReader) oauth() conn.OAuth {
 		settings.Scopes = r.list("sasl.oauth.scopes")
 		r.needs(url, "sasl.oauth.client_id", "sasl.oauth.client_secret")
 	default:
-		r.diags.AddAttributeError(argumentPath("sasl.oauth"), "Provider setting is missing",
+		r.diags.AddError(titleMissing,
 			"Set token, token_file, token_environment or token_url in sasl.oauth: oauthbearer needs a token.")
 	}
 
@@ -122,8 +122,7 @@ func (r *settingsReader) oneOf(arguments ...string) string {
 	for _, argument := range arguments {
 		switch r.text(argument); {
 		case r.source[argument] == FromConfiguration && configured != "":
-			r.diags.AddAttributeError(argumentPath(argument), "Conflicting provider settings",
-				fmt.Sprintf("Remove %s or %s.", argument, configured))
+			r.diags.AddError("Conflicting provider settings", fmt.Sprintf("Remove %s or %s.", argument, configured))
 		case r.source[argument] == FromConfiguration:
 			configured = argument
 		case r.source[argument] != "" && first == "":

@@ -96,6 +96,10 @@ func TestConnectionSettings(t *testing.T) {
 			),
 		},
 		{environment: `KAFKA_BOOTSTRAP_SERVERS=["b1:9093","b2"]`, want: servers("b1:9093", "b2:9092")},
+		{block: `"bootstrap_servers": ["kafka_1.", "[fe80::1%a]:1"]`, want: servers("kafka_1.:9092", "[fe80::1%a]:1")},
+		{block: `"bootstrap_servers": ["bootstrap.servers=b1:9093,b2"]`, want: servers("b2:9092")},
+		{block: `"bootstrap_servers": ["b1 password='hunter2' b2:9093"]`, want: servers("b1:9092", "b2:9093")},
+		{block: `"bootstrap_servers": ["<none>"]`, want: func(s *Settings) { s.UnusableServers = "bootstrap_servers" }},
 		{environment: "KAFKA_BOOTSTRAP_SERVERS=[b1:9093,[::1]:9094]", want: servers("b1:9093", "[::1]:9094")},
 		{
 			block:       `"bootstrap_servers": ["", null]`,
@@ -245,9 +249,9 @@ func TestConnectionSettings(t *testing.T) {
 func TestConnectionSettings_Errors(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct{ block, environment, want string }{
-		{`"bootstrap_servers": ["SSL://b1:9092"]`, "", `bootstrap_servers = "SSL://b1:9092" must be host:port`},
-		{"", "KAFKA_BOOTSTRAP_SERVERS=u:hunter2@b1:9092", `KAFKA_BOOTSTRAP_SERVERS = "b1:9092" must be host:port`},
-		{`"bootstrap_servers": ["b1:99999"]`, "", `bootstrap_servers = "b1:99999" must be host:port`},
+		{`"bootstrap_servers": ["SSL://b1:9092"]`, "", `without a scheme or parameters. Change it to "b1:9092".`},
+		{"", "KAFKA_BOOTSTRAP_SERVERS=u:hunter2@b1:9092", "KAFKA_BOOTSTRAP_SERVERS must be host:port"},
+		{`"bootstrap_servers": ["b1", "b2:99999"]`, "", "Entry 2 of bootstrap_servers must be host:port"},
 		{`"request_timeout": "30"`, "", `request_timeout = "30" must be a duration from 100ms to 30m`},
 		{"", "KAFKASTORAGE_PLATFORM=x", `KAFKASTORAGE_PLATFORM = "x" must be one of kafka, event_streams`},
 		{"", "KAFKASTORAGE_ADVICE=no", `KAFKASTORAGE_ADVICE = "no" must be true or false`},
@@ -278,12 +282,12 @@ func TestConnectionSettings_Errors(t *testing.T) {
 		{`"sasl": {"mechanism": "plain", "password": "hunter2"}`, "", "Set sasl.username (or " +
 			"KAFKASTORAGE_SASL_USERNAME or KAFKA_SASL_USERNAME in the environment): sasl.mechanism needs it."},
 		{`"sasl": {"mechanism": "plain", "username": "u"}`, "", "Set sasl.password"},
-		{"", "KAFKA_SASL_MECHANISM=kerberos", `KAFKA_SASL_MECHANISM = "kerberos" must be one of plain, scram-sha-256`},
+		{"", "KAFKA_SASL_MECHANISM=kerberos", "KAFKA_SASL_MECHANISM must be one of plain, scram-sha-256"},
 
 		{`"sasl": {"mechanism": "oauthbearer"}`, "", "oauthbearer needs a token"},
 		{
 			`"sasl": {"mechanism": "oauthbearer", "oauth": {"token_environment": "HOLDER"}}`, "",
-			`"HOLDER" must be the name of an environment variable with a token`,
+			"sasl.oauth.token_environment must be the name of an environment variable with a token",
 		},
 		{
 			`"sasl": {"mechanism": "oauthbearer", "oauth": {"token_url": "https://x", "client_id": "c"}}`, "",

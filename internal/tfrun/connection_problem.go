@@ -32,6 +32,10 @@ func describeConnectionFailure(err error, settings providerconfig.Settings) prob
 		failed      *conn.ConnectError
 	)
 	switch {
+	case errors.Is(err, ErrNoServers) && settings.UnusableServers != "":
+		return problem.Errorf("", "No Kafka cluster is configured",
+			"%s has no valid host. Set it to host:port, and put any credentials into the sasl block. %s",
+			settings.UnusableServers, providerconfig.ValueNotShown)
 	case errors.Is(err, ErrNoServers):
 		return problem.Errorf("", "No Kafka cluster is configured",
 			"Set bootstrap_servers in the provider block%s.", providerconfig.EnvironmentHint("bootstrap_servers"))
@@ -87,8 +91,10 @@ func describeConnection(config conn.Config) string {
 
 	if auth := config.SASL; auth != nil {
 		text += ", with SASL " + auth.Mechanism.ProtocolName()
-		if auth.Username != "" {
+		if auth.MayShowUsername() {
 			text += fmt.Sprintf(" as %q", auth.Username)
+		} else if auth.Username != "" {
+			text += " (sasl.username is not shown, because it is not an ordinary name or may contain a secret)"
 		}
 	}
 

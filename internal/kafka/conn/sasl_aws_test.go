@@ -213,7 +213,7 @@ func TestAWSMechanism_SupportsAllCredentialSources(t *testing.T) {
 			_, payload, err := auth.Authenticate(ctx, address)
 			if one.secret == "" {
 				var token *TokenError
-				if !errors.As(err, &token) || !strings.Contains(token.Reason, one.key) {
+				if !errors.As(err, &token) || !strings.Contains(token.Error(), one.key) {
 					t.Errorf("%v", err)
 				}
 				return
