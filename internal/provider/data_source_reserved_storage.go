@@ -77,10 +77,8 @@ func (d *reservedStorageDataSource) Read(
 	judged := d.judge(ctx, c, ledger, proposals)
 	problems := d.enforcement(model.Enforce.ValueBool()).Relax(upToFirstError(judged))
 	problems = d.checkTotals(ctx, c, ledger, problems)
-	if model.Enforce.ValueBool() && !quota.HasLimit() {
-		problems = append(problems, problem.Warnf("", "No storage limit is configured",
-			"The data source has enforce = true, but the provider has no limit, so topics of any size pass. "+
-				"Add a storage_quota block with capacity_bytes to the provider, or remove enforce."))
+	if model.Enforce.ValueBool() {
+		problems = append(problems, warnNothingToEnforce(d.session.settings)...)
 	}
 	for i, p := range problems {
 		if p.Kind == problem.LimitExceeded && p.Severity == problem.Error {
@@ -104,6 +102,23 @@ func (d *reservedStorageDataSource) Read(
 	model.setTotals(review.With(shown.Storage.Standing))
 	model.setTopics(c, changes)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
+}
+
+// warnNothingToEnforce accepts a partition limit alone, unless a percentage shows that storage was meant too.
+func warnNothingToEnforce(settings providerconfig.Settings) []problem.Problem {
+	var fix string
+	switch {
+	case !settings.Quota.HasLimit():
+		fix = "Add a storage_quota block with capacity_bytes to the provider, or remove enforce."
+	case settings.IgnoresPercentage:
+		fix = "Set capacity_bytes in the provider's storage_quota block."
+	default:
+		return nil
+	}
+
+	return []problem.Problem{problem.Warnf("", "No storage limit is configured",
+		"The data source has enforce = true, but the provider has no storage limit, so topics of any size pass. %s",
+		fix)}
 }
 
 // enforcement follows enforce, which the provider block can only make stricter. The environment overrides both.

@@ -36,6 +36,7 @@ func (r *settingsReader) tls() *conn.TLS {
 
 	r.needs("tls.certificate_pem", "tls.private_key_pem")
 	r.needs("tls.private_key_pem", "tls.certificate_pem")
+	r.warnUnusedCA(settings)
 	return settings
 }
 

@@ -114,7 +114,7 @@ var providerArguments = append([]argument{
 			"of that CA, like Kafka's empty `ssl.endpoint.identification.algorithm`. Default: `true`.",
 	},
 	{
-		"tls.insecure_skip_verify", kindBool, "KAFKA_SKIP_VERIFY",
+		"tls.insecure_skip_verify", kindBool, envIncumbentSkipVerify,
 		"Whether to skip certificate verification, which lets " +
 			"anyone impersonate a broker. Default: `false`.",
 	},
@@ -160,10 +160,11 @@ var providerArguments = append([]argument{
 
 // Environment variables that other code refers to.
 const (
-	envIncumbentServers   = "KAFKA_BOOTSTRAP_SERVERS"
-	envIncumbentMechanism = "KAFKA_SASL_MECHANISM"
-	EnvReportFile         = "KAFKASTORAGE_REPORT_FILE"
-	EnvEnforcement        = "KAFKASTORAGE_ENFORCEMENT"
+	envIncumbentServers    = "KAFKA_BOOTSTRAP_SERVERS"
+	envIncumbentMechanism  = "KAFKA_SASL_MECHANISM"
+	envIncumbentSkipVerify = "KAFKA_SKIP_VERIFY"
+	EnvReportFile          = "KAFKASTORAGE_REPORT_FILE"
+	EnvEnforcement         = "KAFKASTORAGE_ENFORCEMENT"
 )
 
 // variablesOf returns the environment variables of an argument, in order of precedence.

@@ -19,21 +19,31 @@ const MaxStringBytes = 1<<15 - 1
 
 // CheckName checks a topic's name by the rules of Topic.java, Apache Kafka 4.4.
 func CheckName(name string) error {
-	bad := strings.IndexFunc(name, func(r rune) bool { return !isNameCharacter(r) })
+	illegal, hasIllegal := IllegalCharacter(name)
 	switch {
 	case name == "":
 		return errors.New("the name is empty")
 	case name == "." || name == "..":
 		return fmt.Errorf("%q is not allowed, because it refers to a directory", name)
-	case bad >= 0:
+	case hasIllegal:
 		return fmt.Errorf("%q contains %q, but only ASCII letters, digits, periods, underscores and hyphens "+
 			"are allowed",
-			name, []rune(name[bad:])[0])
+			name, illegal)
 	case len(name) > MaxNameLength:
 		return fmt.Errorf("%q has %d characters, but the maximum is %d", name, len(name), MaxNameLength)
 	}
 
 	return nil
+}
+
+// IllegalCharacter returns the first character of a text that no topic name can have.
+func IllegalCharacter(text string) (rune, bool) {
+	for _, r := range text {
+		if !isNameCharacter(r) {
+			return r, true
+		}
+	}
+	return 0, false
 }
 
 func isNameCharacter(r rune) bool {

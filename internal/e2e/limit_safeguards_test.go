@@ -1,0 +1,54 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package e2e_test
+
+import (
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+func expectOneWarning(t *testing.T, got tftest.Result, title string) {
+	t.Helper()
+	if got.Count("Warning:") != 1 || got.Count("Warning: "+title) != 1 || got.Count("similar warning") > 0 {
+		t.Errorf("want only the warning %q:\n%s", title, got.Text)
+	}
+}
+
+func TestSafeguards_WithoutEffectNeverFailAnUnchangedPlan(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.EventStreamsFake())
+	topics := topicAt("t", "pay.${count.index}", 1, "count = 2")
+	w := tftest.WithProvider(t, onPlatform(fake, "event_streams"))
+	w.ApplyConfig(topics)
+	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "strict"
+
+	w.Header = eventStreams(fake, 1<<40, `topic_prefix = "pay.*"`)
+	w.Write(topics)
+	expectOneWarning(t, w.Plan(tftest.NoChanges), "Topic prefix matches no topic")
+
+	w.Header, w.Env["KAFKASTORAGE_MAX_PARTITIONS"] = onPlatform(fake, "event_streams"), "9"
+	w.Write(topics + dataBlock("enforce = true"))
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
+
+	w.Env["KAFKASTORAGE_LIMIT_PERCENT"] = "80"
+	w.Plan(tftest.NoChanges).Contains(t, "Warning: No storage limit is configured")
+	w.Write(topics)
+	expectOneWarning(t, w.Plan(tftest.NoChanges), "Storage is not limited")
+}
+
+// Without a topic, the provider is configured, but does not connect.
+func TestSafeguards_SkippedVerificationOnlyWarns(t *testing.T) {
+	t.Parallel()
+	w := tftest.NewWorkspace(t, `provider "kafkastorage" {
+  tls { ca_pem = "ca.pem" }
+  storage_quota { enforcement = "strict" }
+}
+`+topic("t", 1, "count = 0"))
+	w.WriteFiles(map[string]string{"ca.pem": must(kafkatest.NewAuthority("root")).PEM})
+	w.Env["KAFKA_BOOTSTRAP_SERVERS"], w.Env["KAFKA_SKIP_VERIFY"] = closedPort(t), "true"
+
+	expectOneWarning(t, w.Plan(tftest.NoChanges), "Broker certificates are not verified")
+}
