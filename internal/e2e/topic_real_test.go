@@ -59,6 +59,35 @@ func TestRealTopic_Lifecycle(t *testing.T) {
 	}
 }
 
+func TestRealTopic_NewProtectionStopsAReplacement(t *testing.T) {
+	c := freshReal(t, realService)
+	w := tftest.WithProvider(t, plainKafka(c))
+	triggered := func(trigger, protection string) string {
+		return unknownUntilApply("trigger", trigger) + topic("t", 1,
+			"deletion_protection = "+protection+"\nlifecycle { replace_triggered_by = [terraform_data.trigger] }")
+	}
+
+	w.ApplyConfig(triggered("1", "null"))
+	c.do(func(ctx context.Context) error { return c.client.Produce(ctx, "t", "one", "two") })
+	_, id := c.describe("t")
+
+	w.Write(triggered("1", "true"))
+	w.Apply(tftest.Failure, "-replace="+topicT).Contains(t, titleProtected)
+	w.Plan(tftest.Changes).Contains(t, "0 to add, 1 to change, 0 to destroy")
+	w.Write(triggered("2", "true"))
+	w.Apply(tftest.Failure).Contains(t, titleProtected)
+	if _, now := c.describe("t"); now != id || c.ConsumeAll(t, "t") != 2 {
+		t.Fatal("the topic or its records are gone")
+	}
+
+	// An applied false consents, even if the new topic is protected again.
+	w.ApplyConfig(triggered("1", "false"))
+	w.ApplyConfig(triggered("1", "true"), "-replace="+topicT)
+	if _, now := c.describe("t"); now == id {
+		t.Error("the topic was not replaced")
+	}
+}
+
 // A saved destroy plan must not delete a recreated topic, and a renamed block must not delete its topic.
 func TestRealTopic_PreventsAccidentalDeletion(t *testing.T) {
 	c := freshReal(t, realService)
