@@ -118,6 +118,8 @@ func TestMessages_CredentialsAndClientQuotas(t *testing.T) {
 	user.Password = types.StringValue("a-secret\n")
 	accented := &scramModel{scramIdentity: newScramIdentity("jürgen", "SCRAM-SHA-512")}
 	all = append(all, accented.checkSpelling(nil)...)
+	writeOnly := &scramModel{scramIdentity: user.scramIdentity, PasswordWO: types.StringValue("another")}
+	all = append(all, writeOnly.warnUnsentPassword(user)...)
 	quota := newClientQuotaModel(kafka.QuotaEntity{ClientID: "app"})
 	kafkatest.Messages(t, "Users and client quotas", slices.Concat(
 		all, user.checkSpelling(nil), credentialsUnsupported(requiresNewerKafka), checkQuotaUser("User:orders"),

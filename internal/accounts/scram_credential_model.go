@@ -114,6 +114,20 @@ func (m *scramModel) checkPassword() []problem.Problem {
 			"mechanism or iterations.", m.Username, m.Mechanism.ValueString())}
 }
 
+// warnUnsentPassword is for a change that needs no write. Only on the way from password to password_wo does the state
+// still show that the configured password is another one.
+func (m *scramModel) warnUnsentPassword(state *scramModel) []problem.Problem {
+	becomesWriteOnly := !state.Password.IsNull() && m.Password.IsNull() && !m.PasswordWO.IsNull()
+	if !becomesWriteOnly || m.PasswordWO.IsUnknown() || m.PasswordWO.Equal(state.Password) {
+		return nil
+	}
+
+	return []problem.Problem{problem.Warnf("", "Update keeps the old password",
+		"The password_wo of %s differs from its previous password, but an in-place update does not send it to "+
+			"Kafka.\nTo set the new password, add password_wo_version = 1, or change the version if there is one. "+
+			"The user's clients then need the new password.", m.credential())}
+}
+
 // saslName matches the names that a broker can parse in a client's first message (ScramMessages.java, Apache Kafka).
 var saslName = regexp.MustCompile(`^[\x01-\x7F]*$`)
 

@@ -134,6 +134,8 @@ func (r *scramCredentialResource) ModifyPlan(
 	}
 	if writes {
 		problems = slices.Concat(problems, plan.checkPassword(), plan.checkSpelling(state))
+	} else if plan != nil {
+		problems = append(problems, plan.warnUnsentPassword(state)...)
 	}
 	sendsRequests := writes || plan == nil
 	if sendsRequests && !change.repeated && !problem.HasError(problems) {

@@ -56,6 +56,20 @@ func TestScramCredential_ChangesInPlace(t *testing.T) {
 	w.Plan(tftest.Changes).Omits(t, titleSendsPassword)
 }
 
+func TestScramCredential_WarnsIfAWriteOnlyPasswordIsNotSent(t *testing.T) {
+	t.Parallel()
+	user := func(body string) string { return tftest.ScramUser("a", "orders", "512", body) }
+	w := onWriteOnly(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
+	w.ApplyConfig(user(`password = "first-secret"`))
+
+	w.ExpectPlan(user(`password_wo = "second-secret"`), "Warning: Update keeps the old", "password_wo_version = 1").
+		Omits(t, "-secret")
+	w.ExpectPlan(user(tftest.WriteOnlyPassword("second-secret", 1)))
+	w.ExpectPlan(user(`password_wo = "first-secret"`))
+	w.ExpectPlan(tftest.UnknownUntilApply("p", `"first-secret"`) + user("password_wo = terraform_data.p.output"))
+	w.ExpectPlan(user(""))
+}
+
 func TestScramCredential_PlanChecks(t *testing.T) {
 	t.Parallel()
 	const secret, conflict = "a-secret", "Error: Two resources manage the same SCRAM credential"
