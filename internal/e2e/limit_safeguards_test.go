@@ -4,6 +4,8 @@
 package e2e_test
 
 import (
+	"fmt"
+	"regexp"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
@@ -51,4 +53,40 @@ func TestSafeguards_SkippedVerificationOnlyWarns(t *testing.T) {
 	w.Env["KAFKA_BOOTSTRAP_SERVERS"], w.Env["KAFKA_SKIP_VERIFY"] = closedPort(t), "true"
 
 	expectOneWarning(t, w.Plan(tftest.NoChanges), "Broker certificates are not verified")
+}
+
+// The sandbox has three disks of 1 TiB, on each of which the existing topics count 612 GiB.
+func TestSafeguards_CapacityAboveTheDisks(t *testing.T) {
+	t.Parallel()
+	const title = "Storage limit is larger than the disks"
+	fake := sandboxCluster(t)
+	reserving := func(bytes string) string {
+		return topic("t", 1, "replication_factor = 3\nconfig = { \"retention.bytes\" = "+bytes+" }")
+	}
+	large, huge := reserving(fmt.Sprint(int64(380<<30))), reserving(fmt.Sprint(int64(500<<30)))
+
+	w := limitedWorkspace(t, fake, "kafka", "capacity_bytes = 4398046511104", "disk_limit_percent = 80")
+	report := reportTo(w)
+	expectOneWarning(t, w.ExpectPlan(large, "capacity_bytes = 3298534883328"), title)
+	report.take().Contains(t, "**Passes with a storage warning.**")
+
+	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "strict"
+	w.ExpectError(large, title)
+	suggested := regexp.MustCompile(`"retention.bytes" = ("\d+")`).FindStringSubmatch(
+		w.ExpectError(huge, titleLimit).Flat())
+	if suggested == nil {
+		t.Fatal("the error suggests no size limit")
+	}
+	w.ExpectPlan(reserving(suggested[1]))
+}
+
+func TestSafeguards_TopicsThatKeepEverythingGetOneWarning(t *testing.T) {
+	t.Parallel()
+	topics := func(more string) string {
+		return topicAt("t", "t${count.index}", 50, "count = 20\nconfig = { \"retention.ms\" = -1 }\n"+more)
+	}
+	w := limitedWorkspace(t, sandboxCluster(t), "kafka")
+
+	expectOneWarning(t, w.ExpectPlan(topics(""), "throughput_bytes_per_second"), "New topic can grow without limit")
+	w.ExpectPlan(topics("throughput_bytes_per_second = 100"))
 }

@@ -15,6 +15,7 @@ const (
 	titleStorage    = "Storage limit exceeded"
 	titlePartitions = "Partition limit exceeded"
 	titleUnbounded  = "Topic has no size limit"
+	titleAboveDisks = "Storage limit is larger than the disks"
 )
 
 const (

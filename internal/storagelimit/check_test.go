@@ -320,6 +320,10 @@ func TestMessages_StorageLimit(t *testing.T) {
 	_, problems := f.plan(strict, change("new", timed(7), 0))
 	all = append(all, problems...)
 
+	_, scaled := small().plan(aboveTheDisks, reservingOnEachDisk("new", 290))
+	_, endless := small().plan(measured, change("new", keptForever(), 0))
+	all = slices.Concat(all, scaled, endless)
+
 	tiered := topic(3, 1, 90*day, unlimited, "remote.storage.enable=true", fmt.Sprint("local.retention.ms=", 7*day))
 	removal := topicconfig.Alteration{Set: topicconfig.Settings{topicconfig.RemoteStorageEnable: "false"}}
 	untiered, _ := small().with("orders", tiered, 70*mib, 7*day).

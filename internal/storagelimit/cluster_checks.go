@@ -71,7 +71,7 @@ func CheckCapacity(c *plan.Cluster, limit Limit, disks measurement.Disks) []prob
 	}
 	isComplete := total > 0 && len(disks.Unresponsive)+len(disks.Offline) == 0
 	if !c.Platform.HasDisks && isComplete && total < limit.Bytes { // other platforms check each disk
-		return []problem.Problem{problem.Warnf("", "Storage limit is larger than the disks",
+		return []problem.Problem{problem.Warnf("", titleAboveDisks,
 			"The limit is %s, but the brokers' disks have %s. Unless they scale automatically, lower capacity_bytes.",
 			readable(limit.Bytes), readable(total)).OfWholePlan()}
 	}

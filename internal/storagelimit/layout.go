@@ -51,6 +51,8 @@ type layout struct {
 	byBroker        map[int64][]*constraint
 	brokers         []placement.Broker // those that are online
 	mayUseZooKeeper bool
+	// totalBytes is the size of all disks, or 0 if no broker reports one.
+	totalBytes int64
 }
 
 func newLayout(c *plan.Cluster, all []*constraint) *layout {
@@ -126,16 +128,30 @@ func newLogDirs(c *plan.Cluster, s Settings, reported measurement.Disks) *layout
 	}
 
 	for _, d := range disks {
-		size := d.size
-		if coversCluster && sum > 0 && s.CapacityBytes > sum { // the disks may scale automatically
-			size = saturating.MulDiv(size, s.CapacityBytes, sum)
-		}
-
-		d.limitTo(size, s.DiskLimitPercent, fullPercent(c.Platform))
+		d.limitTo(d.size, s.DiskLimitPercent, fullPercent(c.Platform))
 		d.expected.add(d.used)
 		d.worst.add(d.used)
 	}
-	return newLayout(c, disks)
+
+	l := newLayout(c, disks)
+	l.totalBytes = sum
+	if coversCluster && sum > 0 && s.CapacityBytes > sum {
+		l.scaleToCapacity(c.Platform, s, reported)
+	}
+	return l
+}
+
+// scaleToCapacity gives each disk the limit of its share of capacity_bytes, because the disks may scale automatically.
+func (l *layout) scaleToCapacity(p platform.Platform, s Settings, reported measurement.Disks) {
+	// Missing disks can make a correct capacity look too large, and have a warning of their own.
+	isComplete := len(reported.Unresponsive)+len(reported.Offline) == 0
+
+	for _, d := range l.all {
+		if isComplete && s.Accounting != Measured {
+			d.unscaled = &threshold{d.limit, d.allowance}
+		}
+		d.limitTo(saturating.MulDiv(d.size, s.CapacityBytes, l.totalBytes), s.DiskLimitPercent, fullPercent(p))
+	}
 }
 
 func directories(dirs []measurement.LogDir) []*constraint {

@@ -71,7 +71,7 @@ func TestProjection_GrowthOfEveryKindOfChange(t *testing.T) {
 		"new, declared, forever":       {"new", kept(1, 3, -1, -1), 100, 3 * 365 * perDay / 10, false},
 		"new, declared, size limit":    {"new", kept(1, 3, day, 9000), 1000, 3 * (9000 + overhead), false},
 		"new, like the others":         {"new", kept(1, 2, day, -1), 0, 2 * average, false},
-		"new, forever":                 {"new", kept(1, 3, -1, -1), 0, 3 * average, false},
+		"new, forever":                 {"new", kept(1, 3, -1, -1), 0, 3 * average, true},
 		"new, a small size limit":      {"new", kept(1, 3, day, 9000), 0, 3 * 10_000, false},
 	} {
 		t.Run(name, func(t *testing.T) {
