@@ -50,6 +50,8 @@ func TestBadInput_NamesTheFix(t *testing.T) {
 	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
 	w := tftest.WithProvider(t, plainKafka(fake))
 
+	w.ExpectError(topic("t", -1, ""), "Invalid Attribute Value", "between 1 and", "omit partitions")
+	w.ExpectError(topic("t", 0, ""), "Invalid Attribute Value", "between 1 and")
 	w.ExpectError(configured(`"retention.ms" = "3d"`), titleSetting, `provider::kafkastorage::parse_duration_ms("3d")`)
 	w.ExpectError(configured(`"retention.bytes" = "5GiB"`), titleSetting, `provider::kafkastorage::parse_bytes("5GiB")`)
 	w.ExpectError(`output "o" { value = provider::kafkastorage::segment_count(9223372036854775807, 1) }`,

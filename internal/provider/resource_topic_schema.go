@@ -5,6 +5,7 @@ package provider
 
 import (
 	"context"
+	"fmt"
 	"math"
 	"slices"
 
@@ -26,11 +27,27 @@ import (
 
 // Kafka's protocol has 32 bits for a partition count, and 16 for a replication factor.
 var (
-	partitionsBounds        = []validator.Int64{int64validator.Between(1, math.MaxInt32)}
+	partitionsBounds        = []validator.Int64{partitionsValidator{int64validator.Between(1, math.MaxInt32)}}
 	replicationFactorBounds = []validator.Int64{
 		int64validator.Between(tfvalue.ClusterDefault, math.MaxInt16), int64validator.NoneOf(0),
 	}
 )
+
+// partitionsValidator adds the fix for -1, which Kafka's API and replication_factor take for the cluster's default.
+type partitionsValidator struct{ validator.Int64 }
+
+func (v partitionsValidator) ValidateInt64(
+	ctx context.Context, req validator.Int64Request, resp *validator.Int64Response,
+) {
+	if req.ConfigValue.ValueInt64() != tfvalue.ClusterDefault {
+		v.Int64.ValidateInt64(ctx, req, resp)
+		return
+	}
+
+	resp.Diagnostics.AddAttributeError(req.Path, "Invalid Attribute Value", fmt.Sprintf(
+		"Attribute %s %s, got: -1. To give a new topic the cluster's default, omit partitions, or set it to null.",
+		req.Path, v.Description(ctx)))
+}
 
 // Schema describes the resource. Every attribute costs CPU time on every topic of every plan, so keep it small.
 func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, resp *resource.SchemaResponse) {
