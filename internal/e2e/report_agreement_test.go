@@ -332,3 +332,25 @@ func TestReport_TellsAForecastFromToday(t *testing.T) {
 		report.Omits(t, "above the limit", "freed")
 	}
 }
+
+// The topic stores 8 days of 10 MiB. Its first segment is deleted on day 14, when it fills 91% of each disk.
+func TestReport_DiskThatOnlyExceedsItsLimitInTheFullestHour(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	if err := fake.SimulateTraffic(154<<20, []kafkatest.FakeTraffic{{
+		Topic: "slow", Partitions: 12, Retention: 7 * 24 * time.Hour,
+		StoredBytes: 80 << 20, LastDayBytes: 10 << 20, BytesPerDay: 10 << 20,
+	}}); err != nil {
+		t.Fatal(err)
+	}
+	w := limitedWorkspace(t, fake, "kafka")
+	file := reportTo(w)
+
+	w.ExpectPlan(dataBlock("")+`output "o" { value = data.kafkastorage_reserved_storage.all.summary }`,
+		"over the limit on broker 0 (91 % of 85 %)")
+
+	w.ExpectPlan(keptFor("slow", 7, `"segment.ms" = 86400000`, ""), "1 to add")
+	report := file.take()
+	report.Contains(t, "**Passes, but storage may exceed the limit until the old segments have expired.**")
+	report.Omits(t, "Fits")
+}

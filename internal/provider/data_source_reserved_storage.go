@@ -99,7 +99,7 @@ func (d *reservedStorageDataSource) Read(
 
 	model.Report = types.StringValue(shown.Output())
 	review := storagelimit.NewReview(ledger, model.ReleasedTopics, problem.HasError(judged))
-	model.setTotals(review.With(shown.Storage.Standing))
+	model.setTotals(review.With(shown.Storage))
 	model.setTopics(c, changes)
 	resp.Diagnostics.Append(resp.State.Set(ctx, &model)...)
 }

@@ -56,17 +56,24 @@ func (r Review) describeLimit() string {
 	case !r.Limit.Exists():
 		return "no limit"
 	case status == exceeded && on.kind == diskBytes:
-		// Configurations may parse the summary, so its percent signs keep the space that messages do not have.
-		fill := strings.ReplaceAll(on.describeFill(&on.expected)+" of "+on.describeLimit(), "%", " %")
-		return fmt.Sprintf("over the limit on %s (%s)", on, fill)
+		return describeDiskAbove(on, on.expected.value())
 	case r.Exceeded && excess.Sign() > 0:
 		return fmt.Sprintf("over the limit of %s by %s", limit, units.Readable(excess))
 	case r.isRejected:
 		return fmt.Sprintf("limit %s, but the plan is rejected", limit)
+	case r.diskAbove != nil:
+		return fmt.Sprintf("%s, %s left for a small plan",
+			describeDiskAbove(r.diskAbove.on, r.diskAbove.Peak), readable(r.Headroom))
 	case r.Exceeded:
 		return fmt.Sprintf("over the limit, %s left for a small plan", readable(r.Headroom))
 	case r.tightest != nil:
 		return fmt.Sprintf("limit %s, %s left until %s reaches its limit", limit, readable(r.Headroom), r.tightest)
 	}
 	return fmt.Sprintf("limit %s, %s left", limit, readable(r.Headroom))
+}
+
+func describeDiskAbove(on *constraint, bytes int64) string {
+	// Configurations may parse the summary, so its percent signs keep the space that messages do not have.
+	fill := strings.ReplaceAll(units.FormatPercent(bytes, on.size, 0)+" of "+on.describeLimit(), "%", " %")
+	return fmt.Sprintf("over the limit on %s (%s)", on, fill)
 }
