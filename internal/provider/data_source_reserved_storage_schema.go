@@ -102,7 +102,7 @@ func (d *reservedStorageDataSource) Schema(
 						Optional:            true, ElementType: types.StringType,
 					},
 					"throughput_bytes_per_second": schema.Int64Attribute{
-						MarkdownDescription: "Expected write rate of the topic, for its expected size.",
+						MarkdownDescription: "Expected write rate, after compression and without replicas.",
 						CustomType:          tfvalue.WholeNumber{}, Optional: true,
 						Validators: []validator.Int64{int64validator.AtLeast(1)},
 					},

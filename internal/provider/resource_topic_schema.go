@@ -116,8 +116,8 @@ func (r *topicResource) Schema(ctx context.Context, _ resource.SchemaRequest, re
 				Optional: true,
 			},
 			"throughput_bytes_per_second": schema.Int64Attribute{
-				MarkdownDescription: "Expected write rate across all partitions. The plan uses it for the storage " +
-					"limit and for warnings about retention. It is not sent to Kafka.",
+				MarkdownDescription: "Expected write rate across all partitions, after compression and without " +
+					"replicas. Only the storage limit and warnings about retention use it.",
 				CustomType: tfvalue.WholeNumber{},
 				Optional:   true,
 				Validators: []validator.Int64{int64validator.AtLeast(1)},

@@ -53,7 +53,8 @@ var providerArguments = append([]argument{
 	},
 	{
 		"request_timeout", kindString, "",
-		"Timeout for each request, from `100ms` to `30m`. Fetching credentials may take a third. Default: `30s`.",
+		"Timeout for each request, from `100ms` to `30m`. Fetching a token or AWS credentials times out after a " +
+			"third of it. Default: `30s`.",
 	},
 	{"platform", kindString, "", "Kind of cluster, one of " + platform.Choices() + ". Default: `kafka`."},
 	{

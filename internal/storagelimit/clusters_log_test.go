@@ -25,12 +25,16 @@ const (
 
 func hoursOf(ms int64) float64 { return float64(ms) / float64(hour) }
 
-type trafficShape string
+// trafficShape is a row of the reference's table. Unless it is steady, it has a daily cycle and slower weekends.
+type trafficShape struct {
+	name string
+	// spread is the standard deviation of the logarithm of a day's traffic.
+	spread float64
+}
 
-const (
-	steadyTraffic trafficShape = "Steady"
-	// varyingTraffic has a daily cycle, slower weekends, and days that vary by a tenth.
-	varyingTraffic trafficShape = "Varying"
+var (
+	steadyTraffic = trafficShape{name: "Steady"}
+	trafficShapes = []trafficShape{steadyTraffic, {"Varying", 0.1}, {"Bursty", 0.3}}
 )
 
 // trafficCurve has the traffic of a topic up to each hour. A steady hour adds 1.
@@ -43,9 +47,9 @@ func drawCurve(r *rand.Rand, shape trafficShape, hourOfWeek int) trafficCurve {
 	curve, noise := make(trafficCurve, clusterEnd+2), 1.0
 	for h := range len(curve) - 1 {
 		rate := 1.0
-		if at := h + hourOfWeek; shape == varyingTraffic {
+		if at := h + hourOfWeek; shape != steadyTraffic {
 			if at%24 == 0 {
-				noise = math.Exp(0.1 * r.NormFloat64())
+				noise = math.Exp(shape.spread * r.NormFloat64())
 			}
 			rate = noise * (1 + 0.6*math.Sin(float64(at)*math.Pi/12)) * weekdays[at/24%7]
 		}

@@ -8,6 +8,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
@@ -15,7 +16,7 @@ import (
 )
 
 // These are the numbers of clusters with and without -short. They are fixed, because the reference states the result.
-const fewClusters, allClusters = 12, 360
+const fewClusters, allClusters = 18, 360
 
 // Whole clusters with ordinary settings are played for a year. If the provider counts the fullest disk at exactly 85%,
 // steady traffic must never fill a disk, and hardly any cluster may stay below 80%.
@@ -50,11 +51,26 @@ func TestWholeClusters_PeakWhereTheyCount(t *testing.T) {
 		return
 	}
 	expectInReference(t, fmt.Sprint(allClusters, " clusters"))
-	for _, shape := range []trafficShape{steadyTraffic, varyingTraffic} {
-		sorted, n := slices.Sorted(slices.Values(peaks[shape])), len(peaks[shape])
-		expectInReference(t, fmt.Sprintf("| %s | %.0f%% | %.0f%% | %.0f%% |",
-			shape, sorted[n/2], sorted[n*95/100], sorted[n-1]))
+	for _, shape := range trafficShapes[1:] {
+		expectInReference(t, fmt.Sprint(strings.ToLower(shape.name), " days differ by ", shape.spread))
 	}
+	for _, shape := range trafficShapes {
+		sorted, n := slices.Sorted(slices.Values(peaks[shape])), len(peaks[shape])
+		expectInReference(t, fmt.Sprintf("| %s | %.0f%% | %.0f%% | %.0f%% | %d |",
+			shape.name, sorted[n/2], sorted[n*95/100], sorted[n-1], safeLimit(sorted)))
+	}
+}
+
+// safeLimit is the highest multiple of five, up to the default, at which 19 of 20 clusters never fill a disk. The peaks
+// are those at a limit of 85%, in ascending order.
+func safeLimit(peaks []float64) int {
+	highest := peaks[len(peaks)-len(peaks)/20-1]
+
+	limit := 85
+	for highest*float64(limit)/85 >= 100 {
+		limit -= 5
+	}
+	return limit
 }
 
 // clusterSettings has the settings from which each kind of cluster draws its topics: Kafka's defaults, a mix, and
@@ -96,7 +112,7 @@ type wholeCluster struct {
 func drawCluster(seed uint64) *wholeCluster {
 	r := rand.New(rand.NewPCG(17, seed))
 	configs, isCreatedTogether := clusterSettings()[seed%3], seed/3%2 == 0
-	shape := []trafficShape{varyingTraffic, steadyTraffic}[seed/6%2]
+	shape := trafficShapes[seed/6%3]
 	drawCreation := func() float64 { return r.Float64() * (clusterNow - 3*24) }
 
 	brokers, topics := pick(r, 3, 3, 6), pick(r, 20, 60, 150)

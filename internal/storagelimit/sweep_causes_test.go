@@ -21,13 +21,7 @@ var sweepCauses = map[sweepProbe][]*sweepCause{
 		{
 			name:  "the plan adds at most 1% to the peak, or only recreates the topic",
 			short: 774, full: 7806, isIntended: true,
-			explains: func(m sweepMiss) bool {
-				// A replacement with the same settings only makes the segments of all partitions roll together.
-				same := m.planned
-				same.generation, same.declaredPercent = m.today.generation, m.today.declaredPercent
-				isSame := same == m.today.sweepConfig && !m.raisesTraffic()
-				return !m.hasNeighbor && (isSame || m.peak <= 1.01*m.peakWithoutPlan())
-			},
+			explains: sweepMiss.hardlyGrows,
 		},
 		{
 			name:  "a compacted topic gets new keys",
@@ -166,6 +160,14 @@ var sweepCauses = map[sweepProbe][]*sweepCause{
 			},
 		},
 	},
+}
+
+func (p playedCase) hardlyGrows() bool {
+	// A replacement with the same settings only makes the segments of all partitions roll together.
+	same := p.planned
+	same.generation, same.declaredPercent = p.today.generation, p.today.declaredPercent
+	isSame := same == p.today.sweepConfig && !p.raisesTraffic()
+	return !p.hasNeighbor && (isSame || p.peak <= 1.01*p.peakWithoutPlan())
 }
 
 // lacksHalfASegment reports whether the averages of the replicas that the plan does not grow explain a silent pass.
