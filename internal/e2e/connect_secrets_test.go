@@ -29,7 +29,7 @@ const madeUp = "m4deup7x"
 // shownOnPurpose are the arguments whose value may be repeated if it has the form of a host or an ordinary name.
 var shownOnPurpose = []string{
 	"bootstrap_servers", "tls.server_name", "sasl.username", "sasl.oauth.client_id", "sasl.oauth.scopes",
-	"sasl.aws.region", "sasl.aws.profile", "sasl.aws.access_key", "sasl.aws.role_session_name", "sasl.aws.external_id",
+	"sasl.aws.region", "sasl.aws.profile", "sasl.aws.role_session_name", "sasl.aws.external_id",
 }
 
 // connectionMistake is a provider configuration with which a plan fails.
@@ -167,7 +167,7 @@ func TestSecrets_NoConnectionArgumentRepeatsOne(t *testing.T) {
 		"sasl.oauth.extensions":        {withToken + "SASL_OAUTH_TOKEN=of-a-test", denied},
 
 		"sasl.aws.region":                  {withRole, "invalid input region"},
-		"sasl.aws.profile":                 {withIAM, "failed to get shared config profile"},
+		"sasl.aws.profile":                 {withIAM, "Set sasl.aws.profile to"},
 		"sasl.aws.shared_config_files":     {withIAM, "entry 1 of sasl.aws.shared_config_files: no such file"},
 		"sasl.aws.access_key":              {withRole, ofSTS},
 		"sasl.aws.secret_key":              {withRole, ofSTS},

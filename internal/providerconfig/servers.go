@@ -50,7 +50,9 @@ func (r *settingsReader) servers() (servers []string, unusable string) {
 func (r *settingsReader) invalidServer(position int, entry string) {
 	fix := "The port is at most 65535, and credentials belong in the sasl block. " + ValueNotShown
 	if match := withScheme.FindStringSubmatch(entry); match != nil {
-		fix = fmt.Sprintf("Change it to %q.", match[1])
+		if servers, _ := parseServers(match[1]); len(servers) > 0 {
+			fix = fmt.Sprintf("Change it to %q.", servers[0])
+		}
 	}
 
 	r.diags.AddError(titleInvalid, fmt.Sprintf("Entry %d of %s must be host:port, without a scheme or parameters. %s",

@@ -99,6 +99,7 @@ func TestConnectionSettings(t *testing.T) {
 		{block: `"bootstrap_servers": ["kafka_1.", "[fe80::1%a]:1"]`, want: servers("kafka_1.:9092", "[fe80::1%a]:1")},
 		{block: `"bootstrap_servers": ["bootstrap.servers=b1:9093,b2"]`, want: servers("b2:9092")},
 		{block: `"bootstrap_servers": ["b1 password='hunter2' b2:9093"]`, want: servers("b1:9092", "b2:9093")},
+		{block: `"bootstrap_servers": ["b1 --password hunter2"]`, want: servers("b1:9092")},
 		{block: `"bootstrap_servers": ["<none>"]`, want: func(s *Settings) { s.UnusableServers = "bootstrap_servers" }},
 		{environment: "KAFKA_BOOTSTRAP_SERVERS=[b1:9093,[::1]:9094]", want: servers("b1:9093", "[::1]:9094")},
 		{
@@ -252,6 +253,7 @@ func TestConnectionSettings_Errors(t *testing.T) {
 		{`"bootstrap_servers": ["SSL://b1:9092"]`, "", `without a scheme or parameters. Change it to "b1:9092".`},
 		{"", "KAFKA_BOOTSTRAP_SERVERS=u:hunter2@b1:9092", "KAFKA_BOOTSTRAP_SERVERS must be host:port"},
 		{`"bootstrap_servers": ["b1", "b2:99999"]`, "", "Entry 2 of bootstrap_servers must be host:port"},
+		{`"bootstrap_servers": ["SSL://b1:90922"]`, "", "The port is at most 65535"},
 		{`"request_timeout": "30"`, "", `request_timeout = "30" must be a duration from 100ms to 30m`},
 		{"", "KAFKASTORAGE_PLATFORM=x", `KAFKASTORAGE_PLATFORM = "x" must be one of kafka, event_streams`},
 		{"", "KAFKASTORAGE_ADVICE=no", `KAFKASTORAGE_ADVICE = "no" must be true or false`},

@@ -94,7 +94,7 @@ func describeConnection(config conn.Config) string {
 		if auth.MayShowUsername() {
 			text += fmt.Sprintf(" as %q", auth.Username)
 		} else if auth.Username != "" {
-			text += " (sasl.username is not shown, because it is not an ordinary name or may contain a secret)"
+			text += " (sasl.username is not shown, because it may contain a secret: check that it is only the name)"
 		}
 	}
 
