@@ -89,4 +89,6 @@ func TestSafeguards_TopicsThatKeepEverythingGetOneWarning(t *testing.T) {
 
 	expectOneWarning(t, w.ExpectPlan(topics(""), "throughput_bytes_per_second"), "New topic can grow without limit")
 	w.ExpectPlan(topics("throughput_bytes_per_second = 100"))
+	w.ExpectPlan(unknownUntilApply("r", "100")+topics("throughput_bytes_per_second = terraform_data.r.output"),
+		titleDeferred).Omits(t, "without limit")
 }

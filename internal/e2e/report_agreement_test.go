@@ -349,8 +349,10 @@ func TestReport_DiskThatOnlyExceedsItsLimitInTheFullestHour(t *testing.T) {
 	w.ExpectPlan(dataBlock("")+`output "o" { value = data.kafkastorage_reserved_storage.all.summary }`,
 		"over the limit on broker 0 (91 % of 85 %)")
 
-	w.ExpectPlan(keptFor("slow", 7, `"segment.ms" = 86400000`, ""), "1 to add")
-	report := file.take()
-	report.Contains(t, "**Passes, but storage may exceed the limit until the old segments have expired.**")
-	report.Omits(t, "Fits")
+	for _, unchecked := range []string{"", `, "compression.type" = "gzip"`} {
+		w.ExpectPlan(keptFor("slow", 7, `"segment.ms" = 86400000`+unchecked, ""), "1 to add")
+		report := file.take()
+		report.Contains(t, "**Passes, but storage may exceed the limit until the old segments have expired.**")
+		report.Omits(t, "Fits")
+	}
 }

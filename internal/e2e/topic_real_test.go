@@ -75,7 +75,7 @@ func TestRealTopic_NewProtectionStopsAReplacement(t *testing.T) {
 	w.Apply(tftest.Failure, "-replace="+topicT).Contains(t, titleProtected)
 	w.Plan(tftest.Changes).Contains(t, "0 to add, 1 to change, 0 to destroy")
 	w.Write(triggered("2", "true"))
-	w.Apply(tftest.Failure).Contains(t, titleProtected)
+	w.Apply(tftest.Failure).Contains(t, titleProtected, "without -replace and replace_triggered_by")
 	if _, now := c.describe("t"); now != id || c.ConsumeAll(t, "t") != 2 {
 		t.Fatal("the topic or its records are gone")
 	}

@@ -108,6 +108,8 @@ type Change struct {
 	MeasuredBytesPerSecond int64
 	// PartitionsDrifted is set if the partition count of Before was changed outside Terraform.
 	PartitionsDrifted bool
+	// AwaitsRate means that the declared rate is unknown until apply.
+	AwaitsRate bool
 
 	// released are the tiered storage settings that config no longer lists, and that the topic keeps.
 	released []string

@@ -19,6 +19,8 @@ type Proposal struct {
 	States []plan.State
 	// DeclaredRate is throughput_bytes_per_second, or 0.
 	DeclaredRate int64
+	// AwaitsRate is set if that rate is unknown until apply.
+	AwaitsRate bool
 	// KeepsSettings is set if the topic resource is unchanged, so that its rate applies to the current settings.
 	KeepsSettings bool
 	// RaisesRate is set if the declared rate is higher than PriorRate, which is that of the prior state.
@@ -49,7 +51,7 @@ func ProposalOf(cluster *plan.Cluster, change plan.Change, tiers *plan.TieredSto
 	_, listsTiering := change.After.Settings[topicconfig.RemoteStorageEnable]
 	result := Proposal{
 		Topic: name, DeclaredRate: rate, KeepsSettings: change.Empty(), Replaces: change.Before == nil && exists,
-		HasTierResource: tiers != nil || live.Overrides.IsTiered() && !listsTiering,
+		HasTierResource: tiers != nil || live.Overrides.IsTiered() && !listsTiering, AwaitsRate: change.AwaitsRate,
 	}
 	if change.Before != nil {
 		result.RaisesRate, result.PriorRate = rate > change.Before.BytesPerSecond, change.Before.BytesPerSecond
@@ -66,6 +68,7 @@ func (c Proposal) merge(other Proposal) Proposal {
 		Topic:           other.Topic,
 		States:          slices.Concat(c.States, other.States),
 		DeclaredRate:    max(c.DeclaredRate, other.DeclaredRate),
+		AwaitsRate:      c.AwaitsRate || other.AwaitsRate,
 		KeepsSettings:   c.KeepsSettings || other.KeepsSettings,
 		RaisesRate:      c.RaisesRate || other.RaisesRate,
 		Replaces:        c.Replaces || other.Replaces,
