@@ -71,7 +71,10 @@ func TestSafeguards_CapacityAboveTheDisks(t *testing.T) {
 	report.take().Contains(t, "**Passes with a storage warning.**")
 
 	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "strict"
-	w.ExpectError(large, title)
+	w.ExpectError(large, title, "capacity_bytes = 3298534883328")
+	w.ExpectError(topicAt("t", "t${count.index}", 1, // together, they pass through each status of the disks
+		"count = 10\nreplication_factor = 3\nconfig = { \"retention.bytes\" = 53687091200 }"), titleLimit)
+
 	suggested := regexp.MustCompile(`"retention.bytes" = ("\d+")`).FindStringSubmatch(
 		w.ExpectError(huge, titleLimit).Flat())
 	if suggested == nil {
