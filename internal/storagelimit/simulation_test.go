@@ -316,6 +316,7 @@ func (s *sequence) decide(planned []*simulatedTopic) (planVerdict, *storagelimit
 	}
 
 	ledger, problems := f.plan(s.quota, calls...)
+	problems = slices.DeleteFunc(problems, func(p problem.Problem) bool { return warnsOfPurgedTopic(p, planned) })
 	for _, gap := range ledger.Gaps() {
 		isConcerned := func(call storagelimit.Proposal) bool { return gap.Concerns(ledger.GrowthOf(call.Topic)) }
 		if slices.ContainsFunc(calls, isConcerned) {
@@ -323,6 +324,13 @@ func (s *sequence) decide(planned []*simulatedTopic) (planVerdict, *storagelimit
 		}
 	}
 	return verdictOf(problems), ledger, problems
+}
+
+// warnsOfPurgedTopic recognizes a false alarm of the reference: a new topic that will be purged has the settings of one
+// that keeps everything. Users ignore that warning, so it does not excuse a full disk either.
+func warnsOfPurgedTopic(p problem.Problem, planned []*simulatedTopic) bool {
+	isPurged := func(t *simulatedTopic) bool { return t.name == p.Subject && t.cleanup == byPurging }
+	return p.Title == "New topic can grow without limit" && slices.ContainsFunc(planned, isPurged)
 }
 
 // apply carries out a plan on a copy of the cluster. New replicas have copied their logs before the next check.
