@@ -23,6 +23,9 @@ var serverText = regexp.MustCompile(`\[[0-9a-fA-F]*:[0-9a-fA-F]*:[^]]*](:[0-9]+)
 // withScheme matches a server as a broker's listeners spell it.
 var withScheme = regexp.MustCompile(`^\w+://([\w.-]+:[0-9]{1,5})/?$`)
 
+// credentialName matches a property or option whose value may follow as a word of its own.
+var credentialName = regexp.MustCompile(`(?i)pass|pwd|secret|key|token`)
+
 // servers reads the bootstrap servers as host:port. If they are set, but have no host, unusable names their argument or
 // variable. That only fails a run that needs the cluster.
 func (r *settingsReader) servers() (servers []string, unusable string) {
@@ -62,7 +65,7 @@ func (r *settingsReader) invalidServer(position int, entry string) {
 // parseServers returns the servers in one entry of the list, or false if one is malformed.
 //
 // A word that cannot be a host, such as "password=", is skipped, because the other servers still reach the cluster.
-// What follows it may be a secret, so it is only taken for a server if it has a port.
+// If it names a credential, a later word is only taken for a server if it has a port.
 func parseServers(entry string) (servers []string, ok bool) {
 	needsPort := false
 	for _, word := range serverText.FindAllString(entry, -1) {
@@ -76,7 +79,7 @@ func parseServers(entry string) (servers []string, ok bool) {
 		case err != nil || host == "" || strings.Contains(host, "/"):
 			return nil, false
 		case !conn.IsHost(host):
-			needsPort = true
+			needsPort = needsPort || credentialName.MatchString(word)
 		case hasPort || !needsPort:
 			servers = append(servers, net.JoinHostPort(host, port))
 		}

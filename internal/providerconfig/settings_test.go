@@ -100,6 +100,7 @@ func TestConnectionSettings(t *testing.T) {
 		{block: `"bootstrap_servers": ["bootstrap.servers=b1:9093,b2"]`, want: servers("b2:9092")},
 		{block: `"bootstrap_servers": ["b1 password='hunter2' b2:9093"]`, want: servers("b1:9092", "b2:9093")},
 		{block: `"bootstrap_servers": ["b1 --password hunter2"]`, want: servers("b1:9092")},
+		{block: `"bootstrap_servers": ["- b1", "servers='b2'"]`, want: servers("b1:9092", "b2:9092")},
 		{block: `"bootstrap_servers": ["<none>"]`, want: func(s *Settings) { s.UnusableServers = "bootstrap_servers" }},
 		{environment: "KAFKA_BOOTSTRAP_SERVERS=[b1:9093,[::1]:9094]", want: servers("b1:9093", "[::1]:9094")},
 		{
