@@ -253,6 +253,7 @@ func TestSecrets_NoUsualMistakeRepeatsOne(t *testing.T) {
 		"JAAS as the username":      {setting(schema, "sasl.username", jaas), withPassword, "", hiddenName},
 		"the password as username":  {"", "SASL_USERNAME=" + madeUp + " SASL_PASSWORD=" + madeUp, "", hiddenName},
 		"a block on one line":       {`sasl { password = "` + madeUp + `" }`, "", "", "Set sasl.mechanism"},
+		"an invalid variable":       {`tls { private_key_pem = "` + madeUp + `" }`, "TLS_ENABLED=no", "", "or false"},
 		"a token beside token_file": {oauth(`token = "t"`, `token_file = "`+madeUp+`"`), "", "", "Conflicting"},
 
 		"a server with a query":   servers("kafka://127.0.0.1:9092?password="+madeUp, "Entry 1 of bootstrap_servers"),

@@ -21,6 +21,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/aws/smithy-go"
 )
 
 // verifyPayload verifies a payload independently of the signing code. It follows "Create a signed AWS API request" in
@@ -243,6 +245,17 @@ func TestAWSMechanism_OnlyBlamesTheRoleThatWasDenied(t *testing.T) {
 		if !errors.As(err, &token) || strings.Contains(token.Fix, second) != (denied == second) {
 			t.Errorf("%s is denied: %#v", denied, err)
 		}
+	}
+}
+
+// The value is hidden, so the error must name its source, whichever code STS returns.
+func TestAWSMechanism_NamesTheSourceOfAMalformedRole(t *testing.T) {
+	auth := &awsMechanism{settings: AWS{RoleARN: "topics", RoleVariable: "AWS_ROLE_ARN"}}
+	err := auth.failed(t.Context(), &smithy.GenericAPIError{Code: "ValidationError"})
+
+	var token *TokenError
+	if !errors.As(err, &token) || !strings.Contains(token.Fix, "AWS_ROLE_ARN to the ARN of a role") {
+		t.Errorf("%#v", err)
 	}
 }
 
