@@ -49,6 +49,11 @@ func (a *Auditor) Produce(topic string) {
 	}
 }
 
+// Client returns a client that uses the auditor's connections to change the cluster outside Terraform.
+func (a *Auditor) Client() *RealClient {
+	return &RealClient{admin: kadm.NewClient(a.client), kafka: a.client}
+}
+
 // ACLs returns all ACLs, sorted and formatted like "User:app * ALLOW READ TOPIC LITERAL orders".
 func (a *Auditor) ACLs() []string {
 	a.tb.Helper()

@@ -318,6 +318,14 @@ func (f *Fake) Has(name string) bool { return f.Cluster.TopicInfo(name) != nil }
 // Partitions returns a topic's partition count, or 0 if it does not exist.
 func (f *Fake) Partitions(name string) int { return len(f.Cluster.PartitionInfos(name)) }
 
+// Records returns the number of records that were produced to a topic and still exist.
+func (f *Fake) Records(name string) (records int64) {
+	for _, partition := range f.Cluster.PartitionInfos(name) {
+		records += partition.HighWatermark - partition.LogStartOffset
+	}
+	return records
+}
+
 // Overrides returns a topic's overrides, or nil if it does not exist.
 func (f *Fake) Overrides(name string) map[string]string {
 	info := f.Cluster.TopicInfo(name)
