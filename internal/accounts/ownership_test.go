@@ -171,9 +171,19 @@ func TestReplacementInAnotherDirectory_Lifecycle(t *testing.T) {
 	if retry := f.Run("plan", "-no-color"); retry.Code == tftest.Failure {
 		retry.Contains(t, "terraform state rm ADDRESS")
 		f.MustRun(tftest.Success, "state", "rm", userA, "kafkastorage_client_quota.a")
-		f.Env["KAFKASTORAGE_ADOPT_EXISTING"] = "true"
+		next.hcl += `
+import {
+  to = kafkastorage_scram_credential.a
+  id = "app|SCRAM-SHA-512"
+}
+import {
+  to = kafkastorage_client_quota.a
+  id = "app|user"
+}
+`
 	}
 	f.applyAndExpect(next)
+	f.Plan(tftest.NoChanges)
 }
 
 // A replacement is planned and discarded. Its markers must not help another workspace, or a rename without moved.

@@ -138,16 +138,22 @@ func TestRealAccess_DocumentedPermissions(t *testing.T) {
 
 func TestRealAccess_LockOut(t *testing.T) {
 	testenv.SkipShort(t)
-	const lockedOut = "Terraform would lock itself out"
 	c := freshSecure(t)
 	c.SetGrants(t, kafkatest.UserWriter, kafkatest.Grant{Operations: []string{"Alter", "DescribeConfigs"}})
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 
-	w.ExpectError(tftest.Access("t", "User:*", "permission = \"deny\"\n  cluster = [\"describe\"]"), lockedOut,
+	w.ExpectError(tftest.Access("t", "User:*", "permission = \"deny\"\n  cluster = [\"describe\"]"), titleLockOut,
 		"precedence")
 	w.ApplyConfig(tftest.Access("t", "User:writer", `cluster = ["alter"]`))
-	w.Apply(tftest.Failure, "-replace="+accessT).Contains(t, lockedOut)
-	w.ExpectError("", lockedOut, "describe_configs")
+	w.Apply(tftest.Failure, "-replace="+accessT).Contains(t, titleLockOut)
+	w.ExpectError("", titleLockOut, "describe_configs")
+
+	// After the advised block has been applied, a destroy keeps the ACL, so the provider can adopt it again.
+	w.Destroy(tftest.Failure).Contains(t, titleLockOut, applyRemovedBlock)
+	w.ApplyConfig(removedBlock(accessT))
+	w.Destroy(tftest.Success)
+	kafkatest.ExpectACLs(t, c, clusterACL("writer", "ALTER"), clusterACL("writer", "DESCRIBE_CONFIGS"))
+	w.Converge(tftest.Access("t", "User:writer", `cluster = ["alter"]`))
 
 	// A super user can undo a grant to itself.
 	w.Header = c.as(kafkatest.UserRoot, "")

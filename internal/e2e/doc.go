@@ -21,6 +21,8 @@
 //	module      runs terraform test
 //	upgrade     comes from an earlier release
 //	docs        follows the manual
+//	follow      does what a message or a guide says, to the letter
 //
 // The protocol files call the plugin server as Terraform would, and the helpers files have what the groups share.
+// The folder oldprovider has the provider from which the tests migrate.
 package e2e

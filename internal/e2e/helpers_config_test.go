@@ -56,6 +56,10 @@ func removedBlock(address string) string {
 	return fmt.Sprintf("removed {\n  from = %s\n  lifecycle {\n    destroy = false\n  }\n}\n", address)
 }
 
+func movedBlock(from, to string) string {
+	return fmt.Sprintf("moved {\n  from = %s\n  to   = %s\n}\n", from, to)
+}
+
 func protected(c cluster) string {
 	return providerBlock(c.Bootstrap(), "advice = false\ndata_loss_protection = true")
 }

@@ -71,7 +71,20 @@ const (
 	titleCannotReenable     = "Tiered storage cannot be re-enabled on Amazon MSK"
 )
 
-const accessT = "kafkastorage_access.t"
+const (
+	accessT = "kafkastorage_access.t"
+	userT   = "kafkastorage_scram_credential.t"
+	quotaT  = "kafkastorage_client_quota.t"
+)
+
+const (
+	titleSameACL     = "Two resources manage the same ACL"
+	titleSameUser    = "Two resources manage the same SCRAM credential"
+	titleUserExists  = "User already exists"
+	titleQuotaExists = "Client quota already exists"
+	titleLockOut     = "Terraform would lock itself out"
+	titleMayLockOut  = "Terraform may lock itself out"
+)
 
 const titleOneByOne = "Resources are checked one by one in this test"
 

@@ -160,15 +160,6 @@ func standIn(w *tftest.Workspace) {
 	w.Env["TF_CLI_CONFIG_FILE"] = filepath.Join(w.Dir, "rc")
 }
 
-// writeMovedBlocks runs the command of the migration guide.
-func writeMovedBlocks(w *tftest.Workspace) {
-	w.T.Helper()
-	command := blocksOf(docs("guides/migrating.md"), "shell")[0]
-	if got := w.StartProgram("sh", "-c", command).Wait(); got.Code != 0 {
-		w.T.Fatal(got.Text)
-	}
-}
-
 // kafkaACLState returns a state with one kafka_acl resource in module.app.
 func kafkaACLState(instances map[string]map[string]string) map[string]string {
 	var list []any
@@ -220,7 +211,7 @@ func TestRealMove_ACLModuleSharedByTwoStates(t *testing.T) {
 		w.Apply(tftest.Success).Contains(t, "0 to add, 0 to change, 0 to destroy")
 	}
 
-	// The stand-in cannot read a kafka_acl, so this merges the moved resources instead.
+	// No old provider reads a kafka_acl here, so this merges the moved resources instead.
 	module.WriteFiles(map[string]string{"migration.tf": ""})
 	module.Write(strings.Replace(examples[2], "kafka_acl", "kafkastorage_access", 1))
 	states[0].Apply(tftest.Success).Contains(t, "1 to add, 0 to change, 0 to destroy")

@@ -70,11 +70,10 @@ resource "kafka_acl" "this" {}
 		t.Fatalf("%v\n%s", err, output)
 	}
 
-	moved := func(from, to string) string { return "moved {\n  from = " + from + "\n  to   = " + to + "\n}\n" }
 	for module, want := range map[string]string{
-		".": moved("kafka_quota.all", "kafkastorage_client_quota.all"),
-		"my module": moved("kafka_topic.this", "kafkastorage_topic.this") +
-			moved("kafka_acl.this", "kafkastorage_access.this"),
+		".": movedBlock("kafka_quota.all", "kafkastorage_client_quota.all"),
+		"my module": movedBlock("kafka_topic.this", "kafkastorage_topic.this") +
+			movedBlock("kafka_acl.this", "kafkastorage_access.this"),
 		".terraform/modules/remote": "",
 	} {
 		if got, _ := os.ReadFile(filepath.Join(dir, module, "migration.tf")); string(got) != want {

@@ -236,5 +236,5 @@ func (p planned) checkOwner(topic string) []problem.Problem {
 			"even if it omits the argument. Move the setting to that resource.\n"+
 			"To manage it in config instead, replace the tiered storage resource with:\n"+
 			"  removed {\n    from = kafkastorage_topic_tiered_storage.NAME\n"+
-			"    lifecycle {\n      destroy = false\n    }\n  }", topic, p.tieredKey)}
+			"    lifecycle {\n      destroy = false\n    }\n  }\n%s", topic, p.tieredKey, problem.RemovedEntryCaveat)}
 }

@@ -1,0 +1,163 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package e2e_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+const (
+	tieredForAnHour = "local_retention_ms = 3600000"
+	tieredPage      = "resources/topic_tiered_storage.md"
+
+	// These sentences are in every message that advises a removed block during a destroy.
+	applyRemovedBlock = "removed block that has destroy = false. Then run terraform apply"
+	forgetOneEntry    = "For one entry of a for_each, run terraform state rm ADDRESS and delete the entry instead."
+)
+
+func tieringInstructions() []instruction {
+	return []instruction{
+		{name: "hand tiered storage over to the topic", title: titleTwoOwners, follow: handTieringOver},
+		{name: "hand one entry over to the topic", title: titleTwoOwners, follow: handOneEntryOver},
+		{name: "see the loss of an unknown config first", title: "Records may be deleted", follow: targetUnknownConfig},
+		{name: "keep the remote tier during a destroy", title: titleConsent, follow: keepTieringDuringDestroy},
+		{
+			name: "keep the remote tier on Kafka 3.8", title: titleCannotDisable, kafkaVersion: "3.8",
+			follow: keepTieringDuringDestroy,
+		},
+		{name: "stop managing one tiered entry", title: titleConsent, follow: forgetOneTieredEntry},
+		{name: "stop managing tiering in config", title: titleConsent, follow: removeTieringFromConfig},
+		{name: "stop copying in config", title: titleConsent, follow: stopCopyingInConfig},
+		{name: "stop copying in the tiered storage resource", title: titleConsent, follow: stopCopyingInResource},
+		{name: "move tiered storage to another alias", follow: moveTieringToAnotherAlias},
+	}
+}
+
+// expectTieredForAnHour asserts the settings of topics that have had tieredForAnHour.
+func (f *follower) expectTieredForAnHour(topics ...string) {
+	f.T.Helper()
+	for _, name := range topics {
+		expectOverrides(f.T, f.fake, name, map[string]string{enableKey: "true", localKey: "3600000"})
+	}
+}
+
+// tierForeignTopics creates topics outside Terraform, fills them, and applies a configuration that tiers them.
+func (f *follower) tierForeignTopics(configuration string, topics ...string) {
+	f.T.Helper()
+	for _, name := range topics {
+		f.fake.CreateTopic(f.T, name, 1, nil)
+	}
+	f.fill(topics...)
+	f.ApplyConfig(configuration)
+}
+
+func tieredEach(topics string) string {
+	return tiered("each.key", "for_each = toset("+topics+")\n"+tieredForAnHour)
+}
+
+func tieredInConfig() string { return configured(tieredOn + `, "local.retention.ms" = 3600000`) }
+
+func handTieringOver(t *testing.T, f *follower) ending {
+	f.ApplyConfig(topic("t", 1, "") + tiered(reference, tieredForAnHour))
+	f.fill("t")
+
+	f.ApplyConfig(tieredInConfig() + blockIn(t, f.provoke(tieredInConfig()), "removed"))
+	f.expectTieredForAnHour("t")
+	return ending{configuration: tieredInConfig()}
+}
+
+func handOneEntryOver(_ *testing.T, f *follower) ending {
+	f.ApplyConfig(topic("t", 1, ""))
+	f.fill("t")
+	f.tierForeignTopics(topic("t", 1, "")+tieredEach(`["t", "u"]`), "u")
+
+	f.provoke(tieredInConfig()+tieredEach(`["t", "u"]`), forgetOneEntry)
+	f.state("rm", tieredT+`["t"]`)
+	f.ApplyConfig(tieredInConfig() + tieredEach(`["u"]`))
+	f.expectTieredForAnHour("t", "u")
+	return ending{configuration: tieredInConfig() + tieredEach(`["u"]`)}
+}
+
+// Once the config is known, the next message explains how to hand the settings over.
+func targetUnknownConfig(t *testing.T, f *follower) ending {
+	f.ApplyConfig(topic("t", 1, "") + tiered(reference, tieredForAnHour+allowRemoteDeletion))
+	f.fill("t")
+	late := unknownUntilApply("settings", "{ "+tieredOn+`, "local.retention.ms" = 3600000 }`) +
+		topic("t", 1, "config = terraform_data.settings.output")
+
+	f.provoke(late, "first apply its dependencies with -target")
+	f.Apply(tftest.Success, "-target=terraform_data.settings")
+	f.ApplyConfig(late + blockIn(t, f.Plan(tftest.Failure), "removed"))
+	f.expectTieredForAnHour("t")
+	return ending{configuration: late}
+}
+
+func keepTieringDuringDestroy(_ *testing.T, f *follower) ending {
+	f.tierForeignTopics(tiered(`"t"`, tieredForAnHour), "t")
+
+	f.readMessage(f.Destroy(tftest.Failure), applyRemovedBlock)
+	f.readManual(tieredPage, "replace the resource with a `removed` block, and run `terraform apply`")
+	f.ApplyConfig(strings.Replace(blockWith(docs(tieredPage), "removed {"), ".audit", ".t", 1))
+	f.Destroy(tftest.Success)
+	f.expectTieredForAnHour("t")
+	return ending{}
+}
+
+func forgetOneTieredEntry(_ *testing.T, f *follower) ending {
+	f.tierForeignTopics(tieredEach(`["t", "u"]`), "t", "u")
+
+	f.provoke(tieredEach(`["u"]`), forgetOneEntry)
+	f.readManual(tieredPage, "For one entry of a `for_each`, run `terraform state rm` and delete the entry instead.")
+	f.state("rm", tieredT+`["t"]`)
+	f.expectTieredForAnHour("t", "u")
+	return ending{configuration: tieredEach(`["u"]`)}
+}
+
+func removeTieringFromConfig(_ *testing.T, f *follower) ending {
+	f.ApplyConfig(tieredInConfig())
+	f.fill("t")
+
+	f.provoke(configured(`"remote.storage.enable" = false`), "without changing it, remove its settings from config")
+	f.ApplyConfig(topic("t", 1, ""))
+	f.expectTieredForAnHour("t")
+	return ending{configuration: topic("t", 1, "")}
+}
+
+func stopCopyingInConfig(t *testing.T, f *follower) ending {
+	const setting = `"remote.log.copy.disable" = "true"`
+	f.ApplyConfig(tieredInConfig())
+	f.fill("t")
+
+	f.provoke(configured(`"remote.storage.enable" = false`), "remove the local retention, and set "+setting)
+	f.ApplyConfig(configured(tieredOn + ", " + setting))
+	expectOverrides(t, f.fake, "t", map[string]string{enableKey: "true", "remote.log.copy.disable": "true"})
+	return ending{configuration: configured(tieredOn + ", " + setting)}
+}
+
+func stopCopyingInResource(t *testing.T, f *follower) ending {
+	const argument = "copy_disabled = true"
+	beside := func(body string) string { return topic("t", 1, "") + tiered(reference, body) }
+	f.ApplyConfig(beside(tieredForAnHour))
+	f.fill("t")
+
+	f.provoke(beside("enabled = false"), "remove the local retention", "set its "+argument+" instead")
+	f.ApplyConfig(beside(argument))
+	expectOverrides(t, f.fake, "t", map[string]string{enableKey: "true", "remote.log.copy.disable": "true"})
+	return ending{configuration: beside(argument)}
+}
+
+func moveTieringToAnotherAlias(_ *testing.T, f *follower) ending {
+	f.Header += providerBlock(f.fake.Bootstrap(), `alias = "other"`)
+	f.tierForeignTopics(tiered(`"t"`, tieredForAnHour+allowRemoteDeletion), "t")
+	elsewhere := strings.Replace(
+		tiered(`"t"`, "provider = kafkastorage.other\n"+tieredForAnHour+allowRemoteDeletion), `"t" {`, `"u" {`, 1)
+
+	f.readManual(tieredPage, "another provider alias without `moved`")
+	f.ApplyConfig(elsewhere + movedBlock(tieredT, tieredKind+".u"))
+	f.expectTieredForAnHour("t")
+	return ending{configuration: elsewhere}
+}

@@ -1,0 +1,231 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package e2e_test
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
+)
+
+func topicInstructions() []instruction {
+	one := topic("t", 1, "")
+
+	return []instruction{
+		{name: "import an existing topic", title: titleExists, follow: func(t *testing.T, f *follower) ending {
+			f.fake.CreateTopic(t, "t", 1, nil)
+			f.fill("t")
+
+			message := f.provoke(one, "Otherwise, unless another configuration manages the topic, import it")
+			f.ApplyConfig(one + blockIn(t, message, "import"))
+			return ending{configuration: one}
+		}},
+		{name: "adopt after an interrupted apply", title: titleExists, follow: func(t *testing.T, f *follower) ending {
+			f.fake.CreateTopic(t, "t", 1, nil)
+			f.fill("t")
+
+			follow(f.Workspace, f.provoke(one), "KAFKASTORAGE_ADOPT_EXISTING=true terraform apply")
+			return ending{configuration: one}
+		}},
+		{name: "move a renamed block", title: titleNameConflict, follow: func(t *testing.T, f *follower) ending {
+			f.ApplyConfig(one)
+			f.fill("t")
+
+			renamed := topicAt("u", "t", 1, "")
+			f.ApplyConfig(renamed + blockIn(t, f.provoke(renamed), "moved"))
+			return ending{configuration: renamed}
+		}},
+		{name: "remove a new duplicate", title: titleNameConflict, follow: func(_ *testing.T, f *follower) ending {
+			f.ApplyConfig(one)
+			f.fill("t")
+
+			f.provoke(one+topicAt("u", "t", 1, ""), "remove the one that was added last")
+			return ending{configuration: one}
+		}},
+		{name: "move swapped topics", title: titleNameConflict, follow: func(_ *testing.T, f *follower) ending {
+			f.ApplyConfig(one + topic("u", 1, ""))
+			f.fill("t", "u")
+
+			swapped := topicAt("t", "u", 1, "") + topicAt("u", "t", 1, "")
+			f.provoke(swapped, "two resources swapped names, use terraform state mv")
+			f.swap(topicT, topicKind+".u")
+			return ending{configuration: swapped}
+		}},
+		{name: "move shifted topics", title: titleNameConflict, follow: func(_ *testing.T, f *follower) ending {
+			counted := func(names string) string {
+				return topicAt("t", "${"+names+"[count.index]}", 1, "count = length("+names+")")
+			}
+			f.ApplyConfig(counted("[1, 2]"))
+			f.fill("1", "2")
+
+			f.provoke(counted("[0, 1, 2]"), "If count indexes shifted")
+			f.state("mv", topicT+"[1]", topicT+"[2]")
+			f.state("mv", topicT+"[0]", topicT+"[1]")
+			f.Apply(tftest.Success)
+			return ending{configuration: counted("[0, 1, 2]")}
+		}},
+		{
+			name: "taint for fewer partitions", title: titleFewer, deletions: 1,
+			follow: func(t *testing.T, f *follower) ending {
+				f.ApplyConfig(topic("t", 2, ""))
+
+				follow(f.Workspace, f.provoke(one), "terraform taint ADDRESS")
+				f.Apply(tftest.Success)
+				return ending{configuration: one}
+			},
+		},
+		{name: "untaint a protected topic", title: titleProtected, follow: func(_ *testing.T, f *follower) ending {
+			protected := topic("t", 1, "deletion_protection = true")
+			f.ApplyConfig(protected)
+			f.fill("t")
+			f.Taint(topicT)
+
+			follow(f.Workspace, f.readMessage(f.Apply(tftest.Failure)), "terraform untaint ADDRESS")
+			return ending{configuration: protected}
+		}},
+		{name: "import and forget an internal topic", title: titleInternal, follow: importAndForgetInternalTopic},
+		{name: "forget a recreated topic", title: titleIdentityMismatch, follow: forgetRecreatedTopic},
+		{
+			name: "forget an unconfirmed topic", title: `Creation of topic "t" was not confirmed`,
+			follow: func(t *testing.T, f *follower) ending {
+				f.fake.Disturb(t, kafkatest.Disturbance{
+					Request: "CreateTopics", Topic: "t", Writes: true, How: kafkatest.CutAfter, Times: 1,
+				})
+				message := f.readMessage(f.ApplyConfig(one))
+				f.fill("t")
+
+				follow(f.Workspace, message, "terraform state rm ADDRESS")
+				return ending{}
+			},
+		},
+		{name: "apply beyond the limit", title: titleLimit, follow: func(_ *testing.T, f *follower) ending {
+			f.Env["KAFKASTORAGE_CAPACITY_BYTES"] = "1000000"
+			large := topic("t", 1, gibibyte)
+
+			f.provoke(large, "set KAFKASTORAGE_ENFORCEMENT=warn")
+			f.Env["KAFKASTORAGE_ENFORCEMENT"] = "warn"
+			f.Apply(tftest.Success)
+			return ending{configuration: large}
+		}},
+		{name: "apply the dependencies first", title: titleDeferred, follow: func(t *testing.T, f *follower) ending {
+			f.Env["KAFKASTORAGE_CAPACITY_BYTES"] = "1099511627776"
+			late := unknownUntilApply("size", "1073741824") +
+				configured(`"retention.bytes" = terraform_data.size.output`)
+
+			f.provoke(late, "-target")
+			f.Apply(tftest.Success, "-target=terraform_data.size")
+			f.Apply(tftest.Success).Omits(t, titleDeferred)
+			return ending{configuration: late}
+		}},
+		{
+			name: "import from the console of ApsaraMQ", title: "Topic settings may have no effect on this platform",
+			follow: importFromConsole,
+		},
+		{name: "clear a setting that nobody has set", follow: clearInheritedSetting},
+		{name: "destroy despite a rejected change", deletions: 1, follow: destroyDespiteRejection},
+		{name: "forget the topics of a cluster that is gone", follow: forgetVanishedCluster},
+		{name: "import a topic of MSK Serverless again", follow: importServerlessTopicAgain},
+	}
+}
+
+func importAndForgetInternalTopic(t *testing.T, f *follower) ending {
+	message := f.provoke(topicAt("t", "__consumer_offsets", 1, ""))
+	f.fake.CreateTopic(t, "__consumer_offsets", 1, nil)
+
+	follow(f.Workspace, message, "terraform import ADDRESS '__consumer_offsets'")
+	follow(f.Workspace, f.provoke(""), "terraform state rm ADDRESS")
+	return ending{}
+}
+
+func forgetRecreatedTopic(t *testing.T, f *follower) ending {
+	f.ApplyConfig(topic("t", 1, ""))
+	f.fill("t")
+	state := filepath.Join(f.Dir, "terraform.tfstate")
+	id, _ := f.StateOf(topicT)["topic_id"].(string)
+	writeText(t, state, strings.Replace(readText(state), id, "AAAAAAAAAAAAAAAAAAAAAQ", 1))
+
+	follow(f.Workspace, f.provoke(""), "terraform state rm ADDRESS")
+	return ending{}
+}
+
+// A topic with several replicas stands for one with local storage.
+func importFromConsole(t *testing.T, f *follower) ending {
+	f.Header = onPlatform(f.fake, "apsaramq")
+	wanted := configured(`"retention.ms" = 43200000`)
+
+	f.provoke(wanted, "create the topic with another storage type in the service's console and import it")
+	f.fake.CreateTopic(t, "t", 1, map[string]string{"retention.ms": "43200000"})
+	f.fill("t")
+	importTopic(f.Workspace, "t")
+	return ending{configuration: wanted}
+}
+
+// Only the broker has the setting, so a removal has no effect until the controller has stored another value. The fake
+// has no separate controller, so the test checks that the other value reaches the cluster.
+func clearInheritedSetting(t *testing.T, f *follower) ending {
+	f.ApplyConfig(topic("t", 1, ""))
+	f.fill("t")
+	f.must(f.auditor.Client().Alter(t.Context(), "t",
+		kafkatest.RealChange{Set: map[string]string{"retention.ms": "86400000"}}))
+	f.Plan(tftest.Changes).Contains(t, `- "retention.ms" = "86400000"`)
+
+	f.readManual("guides/troubleshooting.md",
+		"add the setting to `config` with a value that differs from the one that the plan shows, and apply",
+		"For a retention, choose a higher value", "Then remove the setting from `config`, and apply again.")
+	f.ApplyConfig(configured(`"retention.ms" = 86400001`)).Omits(t, "Warning")
+	expectOverrides(t, f.fake, "t", map[string]string{"retention.ms": "86400001"})
+
+	f.ApplyConfig(topic("t", 1, ""))
+	expectOverrides(t, f.fake, "t", nil)
+	return ending{configuration: topic("t", 1, "")}
+}
+
+func destroyDespiteRejection(t *testing.T, f *follower) ending {
+	f.fake.CreateTopic(t, "foreign", 1, nil)
+	f.fill("foreign")
+	f.ApplyConfig(topic("t", 2, ""))
+	f.Write(topic("t", 1, "") + topic("foreign", 1, ""))
+	f.Destroy(tftest.Failure).Contains(t, titleFewer, titleExists)
+
+	f.readManual("guides/troubleshooting.md", "`terraform destroy -refresh=false` skips that plan")
+	f.Destroy(tftest.Success, "-refresh=false")
+	return ending{}
+}
+
+func forgetVanishedCluster(t *testing.T, f *follower) ending {
+	f.ApplyConfig(topic("t", 1, ""))
+	f.Header = providerBlock(closedPort(t), `request_timeout = "1s"`)
+	f.Write(topic("t", 1, ""))
+	f.Destroy(tftest.Failure, "-refresh=false")
+
+	f.readManual("guides/troubleshooting.md",
+		"If the cluster is gone, remove its resources from the state with `terraform state rm`.")
+	f.state("rm", topicT)
+	f.Destroy(tftest.Success, "-refresh=false")
+	return ending{}
+}
+
+// The first import does not recognize the service, so it stores the setting that the service has set.
+func importServerlessTopicAgain(t *testing.T, f *follower) ending {
+	const host = "boot-a1.c1.kafka-serverless.eu-west-1.amazonaws.com.invalid"
+	own, wanted := map[string]string{"segment.bytes": "134217728"}, topic("t", 1, "")
+	f.fake.CreateTopic(t, "t", 1, own)
+	f.fill("t")
+	f.Write(wanted)
+	importTopic(f.Workspace, "t")
+
+	proxy := kafkatest.StartProxy(t, kafkatest.ProxyOptions{Hosts: []string{host, "127.0.0.1"}})
+	f.Env["KAFKASTORAGE_PROXY_URL"] = "socks5://" + proxy
+	f.Header = providerBlock(strings.ReplaceAll(f.fake.Bootstrap(), "127.0.0.1", host), "")
+	f.ExpectPlan(wanted, `- "segment.bytes"`)
+
+	f.readManual("guides/msk.md", "run `terraform state rm` and import the topic again")
+	f.state("rm", topicT)
+	importTopic(f.Workspace, "t")
+	expectOverrides(t, f.fake, "t", own)
+	return ending{configuration: wanted}
+}
