@@ -109,9 +109,10 @@ test-race:
 test-versions: test-oldest test-newest test-tofu test-tofu-1.11 test-kafka-2.2.1 test-kafka-2.4.1 test-kafka-3.6.2
 
 # The second command adds the real-broker tests in which Terraform's own features matter: moved and terraform test.
+# It also runs the table of deletion protection, which depends on how each version plans a taint.
 test-oldest test-newest test-tofu test-tofu-1.11: test-%:
 	@.ci/terraform $* .ci/test -tags= -short ./internal/e2e ./internal/accounts
-	@.ci/terraform $* .ci/test -run '^TestRealMove|^TestRealModule' ./internal/e2e
+	@.ci/terraform $* .ci/test -run '^TestRealMove|^TestRealModule|^TestProtection_' ./internal/e2e
 
 # Any Kafka version that supports ZooKeeper works here. `make test-slow` runs the same tests on 2.8.
 test-kafka-%:

@@ -84,9 +84,12 @@ func topicInstructions() []instruction {
 			f.fill("t")
 			f.Taint(topicT)
 
-			follow(f.Workspace, f.readMessage(f.Apply(tftest.Failure)), "terraform untaint ADDRESS")
+			follow(f.Workspace, f.provoke(protected), "terraform untaint ADDRESS")
 			return ending{configuration: protected}
 		}},
+		{name: "untaint after a warning", title: titleDeletesData, follow: untaintAfterWarning},
+		{name: "keep an imported topic that ignores changes", title: titleProtected, follow: keepImportedTopic},
+		{name: "recreate a protected topic", deletions: 1, follow: recreateProtectedTopic},
 		{name: "import and forget an internal topic", title: titleInternal, follow: importAndForgetInternalTopic},
 		{name: "forget a recreated topic", title: titleIdentityMismatch, follow: forgetRecreatedTopic},
 		{
@@ -130,6 +133,46 @@ func topicInstructions() []instruction {
 		{name: "forget the topics of a cluster that is gone", follow: forgetVanishedCluster},
 		{name: "import a topic of MSK Serverless again", follow: importServerlessTopicAgain},
 	}
+}
+
+// With adopt_existing, the plan cannot reject the taint.
+func untaintAfterWarning(_ *testing.T, f *follower) ending {
+	f.Header = providerBlock(f.fake.Bootstrap(), "adopt_existing = true")
+	f.ApplyConfig(topic("t", 1, ""))
+	f.fill("t")
+	f.Taint(topicT)
+	protected := topic("t", 1, "deletion_protection = true")
+
+	follow(f.Workspace, f.provoke(protected, "may not stop this replacement"), "terraform untaint ADDRESS")
+	f.Apply(tftest.Success)
+	return ending{configuration: protected}
+}
+
+func keepImportedTopic(t *testing.T, f *follower) ending {
+	imported := topic("t", 1, "deletion_protection = true\nlifecycle { ignore_changes = all }")
+	f.fake.CreateTopic(t, "t", 1, nil)
+	f.fill("t")
+	f.ApplyConfig(imported + importBlock(topicT, "t"))
+	f.Write(imported)
+
+	f.readMessage(f.Apply(tftest.Failure, "-replace="+topicT), "To keep it", "plan without -replace")
+	return ending{configuration: imported}
+}
+
+func recreateProtectedTopic(t *testing.T, f *follower) ending {
+	f.Header = providerBlock(f.fake.Bootstrap(), "deletion_protection = true") + topic("other", 1, "")
+	f.ApplyConfig(topic("t", 2, ""))
+	f.fill("other")
+
+	f.readManual("guides/data-loss.md",
+		"set `deletion_protection = false` on it, and apply. Do not lower `partitions` yet.",
+		"Run `terraform taint ADDRESS`, and lower `partitions`.", "Restore `deletion_protection`, and apply again.")
+	f.ApplyConfig(topic("t", 2, "deletion_protection = false"))
+	f.Taint(topicT)
+	f.ApplyConfig(topic("t", 1, "deletion_protection = false")).Contains(t, "1 to add, 0 to change, 1 to destroy")
+	f.ApplyConfig(topic("t", 1, ""))
+	f.ExpectError("", titleProtected)
+	return ending{configuration: topic("t", 1, "")}
 }
 
 func importAndForgetInternalTopic(t *testing.T, f *follower) ending {

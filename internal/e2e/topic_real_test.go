@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -85,6 +86,37 @@ func TestRealTopic_NewProtectionStopsAReplacement(t *testing.T) {
 	w.ApplyConfig(triggered("1", "true"), "-replace="+topicT)
 	if _, now := c.describe("t"); now == id {
 		t.Error("the topic was not replaced")
+	}
+}
+
+// The reader of a taint's warning protects the topic, and later replaces it on purpose, with fewer partitions.
+func TestRealTopic_NewProtectionStopsATaint(t *testing.T) {
+	testenv.SkipShort(t)
+	c := freshReal(t, realService)
+	w := tftest.WithProvider(t, plainKafka(c))
+	w.ApplyConfig(topic("t", 2, ""))
+	c.do(func(ctx context.Context) error { return c.client.Produce(ctx, "t", "one", "two") })
+	_, id := c.describe("t")
+
+	w.Taint(topicT)
+	w.Plan(tftest.Changes).Contains(t, titleDeletesData, "set deletion_protection = true")
+	w.Write(topic("t", 2, "deletion_protection = true"))
+	follow(w, w.Apply(tftest.Failure), "terraform untaint ADDRESS")
+	w.Converge(topic("t", 2, "deletion_protection = true"))
+	if _, now := c.describe("t"); now != id || c.ConsumeAll(t, "t") != 2 {
+		t.Fatal("the topic or its records are gone")
+	}
+
+	fewer := topic("t", 1, "deletion_protection = true")
+	follow(w, w.ExpectError(fewer, titleFewer), "terraform taint ADDRESS")
+	follow(w, w.ExpectError(fewer, titleProtected,
+		"untaint it, apply deletion_protection = false with its current partitions, and then taint it again"),
+		"terraform untaint ADDRESS")
+	w.ApplyConfig(topic("t", 2, "deletion_protection = false"))
+	w.Taint(topicT)
+	w.Converge(fewer)
+	if partitions, now := c.describe("t"); now == id || partitions != 1 {
+		t.Errorf("the topic was not replaced, and has %d partitions", partitions)
 	}
 }
 
