@@ -20,6 +20,7 @@ import (
 	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -256,6 +257,9 @@ func TestSecrets_NoUsualMistakeRepeatsOne(t *testing.T) {
 		"an invalid variable":       {`tls { private_key_pem = "` + madeUp + `" }`, "TLS_ENABLED=no", "", "or false"},
 		"a token beside token_file": {oauth(`token = "t"`, `token_file = "`+madeUp+`"`), "", "", "Conflicting"},
 
+		"IBM's username as password": {"", "SASL_USERNAME=" + madeUp + " SASL_PASSWORD=token", "", hiddenName},
+		"a missing line break":       {"", "TLS_ENABLED=trueKAFKASTORAGE_SASL_PASSWORD=" + madeUp, "", "or false"},
+
 		"a server with a query":   servers("kafka://127.0.0.1:9092?password="+madeUp, "Entry 1 of bootstrap_servers"),
 		"a query with an at sign": servers("127.0.0.1:9092?password=a@"+madeUp, "without a user"),
 		"a query without a port":  servers("127.0.0.1?password="+madeUp, "bootstrap_servers has no valid host"),
@@ -271,4 +275,14 @@ func TestSecrets_NoUsualMistakeRepeatsOne(t *testing.T) {
 			mistake.expectNoSecret(t)
 		})
 	}
+}
+
+func TestSecrets_ReportFileRepeatsNoJoinedVariable(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	w := tftest.WithProvider(t, plainKafka(kafkatest.StartFake(t, kafkatest.FakeOptions{})))
+	w.Env["KAFKASTORAGE_REPORT_FILE"] = "report.mdKAFKASTORAGE_SASL_PASSWORD=" + madeUp + "/" + madeUp
+
+	w.ExpectPlan(topic("t", 1, ""), "Report cannot be written", `"report.mdKAFKASTORAGE_SASL_PASSWORD="`).
+		Omits(t, madeUp)
 }

@@ -41,7 +41,8 @@ func (f *reportFile) checkWritable() diag.Diagnostics {
 
 	return diag.Diagnostics{diag.NewWarningDiagnostic("Report cannot be written", fmt.Sprintf(
 		"The file %q cannot be written: %s\nSet %s to a file in a writable directory.",
-		f.path, problem.Sentence(errors.Unwrap(err)), providerconfig.EnvReportFile))}
+		providerconfig.WithoutJoinedVariable(f.path), problem.Sentence(errors.Unwrap(err)),
+		providerconfig.EnvReportFile))}
 }
 
 // write appends the report, unless the process has applied, or has planned neither a change nor an error. The session

@@ -308,6 +308,22 @@ func TestConnectionSettings_Errors(t *testing.T) {
 }
 
 // Without a capacity, the brokers' disks are the limit on platforms whose disks can fill up.
+// A line break is missing between two lines of a file with environment variables.
+func TestConnectionSettings_RepeatNoJoinedVariable(t *testing.T) {
+	t.Parallel()
+	const secret = "m4deup7x"
+	const others = "KAFKASTORAGE_BOOTSTRAP_SERVERS=b:9092 KAFKASTORAGE_CAPACITY_BYTES=1000 "
+
+	for _, argument := range providerArguments {
+		for _, variable := range variablesOf(argument.name) {
+			settings, messages := readSettings(t, "", others+variable+"=trueKAFKASTORAGE_SASL_PASSWORD="+secret)
+			if strings.Contains(messages+settings.TopicPrefix, secret) {
+				t.Errorf("a message about %s has the secret", variable)
+			}
+		}
+	}
+}
+
 func TestConnectionSettings_Accounting(t *testing.T) {
 	t.Parallel()
 	const capacity = "KAFKASTORAGE_CAPACITY_BYTES=1000"

@@ -38,11 +38,26 @@ func TestUsername_IsOnlyShownIfOrdinary(t *testing.T) {
 		{"abc", "abc\n", false},
 		{"admin.of-a-test", "of-a-test", false},
 		{"admin:another", "of-a-test", false},
+		{strings.Repeat("ü", 63), "of-a-test", true},
 		{strings.Repeat("a", 64), "of-a-test", false},
+		{"token", "an-api-key", true},
+		{"an-api-key", "token\n", false},
 	} {
 		auth := SASL{Username: test.username, Password: NewSecret(test.password)}
 		if got := auth.MayShowUsername(); got != test.want {
 			t.Errorf("%q is shown: %t", test.username, got)
+		}
+	}
+}
+
+func TestIsHost(t *testing.T) {
+	longest := strings.Repeat("ü", 63)
+	for text, want := range map[string]bool{
+		"b-1.kafka_a.example": true, "example.": true, "::1": true, longest + "." + longest: true,
+		"": false, ".": false, "a..b": false, "a..": false, "-a": false, "a=b": false, "a." + longest + "a": false,
+	} {
+		if IsHost(text) != want {
+			t.Errorf("%q is a host: %t", text, !want)
 		}
 	}
 }

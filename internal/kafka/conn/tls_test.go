@@ -111,6 +111,8 @@ func TestTLS_ReadsAllKeyFormats(t *testing.T) {
 			expectError(t, name, settings, "private_key_passphrase is missing")
 			settings.Passphrase = NewSecret("correct horse")
 			expectError(t, name, settings, "does not decrypt the key")
+			settings.Passphrase = NewSecret(passphrase + "\n")
+			expectError(t, name, settings, "The passphrase ends with a line break")
 			settings.Passphrase = NewSecret(passphrase)
 		}
 
