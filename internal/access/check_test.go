@@ -57,6 +57,11 @@ func TestMessages_NewACLs(t *testing.T) {
 	for _, test := range []struct{ acls, version, want string }{
 		{"a read topics *; a read topics hr.*; a read topics .*; a read groups a,b c", "", ""},
 		{"!a read topics *.pii", "", noTopic},
+		{"!a read topics .*", "", `Use "*" to deny all names`},
+		{"!/CN=billing/O=Example read topics t", "", "may match no client"},
+		{"!subject=CN=billing read topics t", "", "may match no client"},
+		{"!CN=billing,o=Example read topics t", "", "may match no client"},
+		{"!CN=billing,O=Example read topics hr.*; !/path read topics *; /CN=billing read topics t", "", ""},
 		{"a read topics a,b", "", noTopic},
 		{"a read topics hr.pii ", "", noTopic},
 		{"a read topics **", "", noTopic},
