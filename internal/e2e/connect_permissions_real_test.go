@@ -124,3 +124,19 @@ func TestRealPermissions_OwnGrantIsAppliedFirst(t *testing.T) {
 	w.Converge(both)
 	w.Destroy(tftest.Success)
 }
+
+func TestRealPermissions_PlanWarnsAboutAHiddenTopic(t *testing.T) {
+	testenv.SkipShort(t)
+	c := freshSecure(t)
+	c.create(kafkatest.RealTopic{Name: "t", Partitions: 1})
+	mayCreate := kafkatest.Grant{Operations: []string{"Create", "DescribeConfigs"}}
+	c.SetGrants(t, kafkatest.UserWriter, mayCreate)
+	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
+
+	warning := w.ExpectPlan(topic("t", 1, ""), "Warning: "+titleExists, "choose a different name")
+	w.ExpectPlan(topicAt("t", "different", 1, ""), "1 to add").Omits(t, titleExists)
+
+	advised := must(kafkatest.ParseGrants(warning.Text))[kafkatest.UserWriter]
+	c.SetGrants(t, kafkatest.UserWriter, append(advised, mayCreate)...)
+	w.ExpectError(topic("t", 1, ""), titleExists, "import {")
+}
