@@ -4,11 +4,13 @@
 package e2e_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"regexp"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
@@ -94,4 +96,40 @@ func TestSafeguards_TopicsThatKeepEverythingGetOneWarning(t *testing.T) {
 	w.ExpectPlan(topics("throughput_bytes_per_second = 100"))
 	w.ExpectPlan(unknownUntilApply("r", "100")+topics("throughput_bytes_per_second = terraform_data.r.output"),
 		titleDeferred).Omits(t, "without limit")
+}
+
+// Each of the three disks has 300 MiB, and gets a replica of both topics. The budget only covers one team.
+func TestSafeguards_FirstSizeLimitsThatFillADiskGetOneWarning(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	const title = "New size limit exceeds the disk limit"
+	limited := func(mebibytes int) string {
+		return topicAt("t", "team.${count.index}", 1, fmt.Sprintf("count = 2\n"+
+			`config = { "retention.bytes" = %d, "segment.bytes" = 1048576, "segment.index.bytes" = 1024 }`,
+			mebibytes<<20))
+	}
+	fake := smallDisks(t, map[string]int64{"team.0": 1 << 20, "team.1": 1 << 20, "other": 100 << 20})
+	w := limitedWorkspace(t, fake, "kafka",
+		`topic_prefix = "team."`, "capacity_bytes = 1073741824", `enforcement = "strict"`)
+
+	w.ExpectPlan(limited(50)).Omits(t, title)
+
+	w.Write(limited(110))
+	planned, _ := w.SavePlan()
+	expectOneWarning(t, planned, title)
+	w.ExpectSavedPlanToApply()
+}
+
+// The capacity is 2% above the sandbox's disks, which raises each limit by 16 GiB. Each of the topic's three replicas
+// leaves 1 GiB for its segment, and another because the forecast moves between the two runs.
+func TestSafeguards_HeadroomPassesStrictEnforcement(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	w := limitedWorkspace(t, sandboxCluster(t), "kafka",
+		"capacity_bytes = 3364505580994", "limit_percent = 100", "disk_limit_percent = 80", `enforcement = "strict"`)
+	w.Write(dataBlock("") + `output "headroom" { value = data.kafkastorage_reserved_storage.all.headroom_bytes }`)
+	headroom, _ := w.Outputs()["headroom"].(json.Number)
+
+	w.ExpectPlan(topic("t", 1, fmt.Sprintf("replication_factor = 3\n"+`config = { "retention.bytes" = %d }`,
+		must(headroom.Int64())/3-2<<30)), "1 to add")
 }

@@ -333,6 +333,7 @@ func TestMessages_StorageLimit(t *testing.T) {
 		all,
 		storagelimit.Checker{Ledger: untiered, Repeats: &problem.Repeats{}}.CheckRemoval("orders"),
 		oneFullDisk(880).warnFullDisk(change("new", timed(1), 10)),
+		sharingADisk().warnFirstLimits(roomyBudget, firstLimit("a", 250)),
 		storagelimit.CheckVisibility(&f.Cluster, "", false, nil, storagelimit.Error),
 		storagelimit.CheckVisibility(&f.Cluster, "", true, map[string]error{"orders": errors.New("denied")},
 			storagelimit.Warn),

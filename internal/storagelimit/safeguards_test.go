@@ -5,9 +5,12 @@ package storagelimit_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
@@ -103,5 +106,34 @@ func TestCheck_WarnsOnceAboutNewTopicsThatKeepEverything(t *testing.T) {
 		{"tiered", small(), measured, one("remote.storage.enable=true"), passes},
 		{"a tiered storage resource", small(), measured, withTierResource, passes},
 		{"an existing topic", small().with("t", timed(7), 0, 0), measured, one(), passes},
+		{"the cloud storage of ApsaraMQ", small().on(platform.ApsaraMQ), measured, one(), passes},
 	})
+}
+
+func TestCheck_WarningAboutKeepingEverythingFitsThePlatform(t *testing.T) {
+	t.Parallel()
+	for _, p := range []platform.Platform{platform.Kafka, platform.ApsaraMQServerless} {
+		_, problems := small().on(p).plan(measured, change("t", keptForever(), 0))
+
+		_, detail := verdict(problems)
+		advisesTiering := strings.Contains(detail, "kafkastorage_topic_tiered_storage")
+		if !strings.Contains(detail, `a finite "retention.ms"`) || advisesTiering != (p.Tiers != nil) {
+			t.Errorf("%s: %s", p.Title, detail)
+		}
+	}
+}
+
+// The limit of today's disks is 3 × 240 MiB, and the scaled one 3 × 320 MiB.
+func TestReview_HeadroomPassesStrictEnforcement(t *testing.T) {
+	t.Parallel()
+	for settings, want := range map[storagelimit.Settings]int64{aboveTheDisks: 320, strictly(aboveTheDisks): 240} {
+		ledger, _ := small().plan(settings)
+		if got := storagelimit.NewReview(ledger, nil, false).Headroom; got != 3*want*mib {
+			t.Errorf("%s: the headroom is %d MiB", settings.Enforcement, got/mib)
+		}
+
+		if _, problems := small().plan(settings, reservingOnEachDisk("t", want)); problem.HasError(problems) {
+			t.Errorf("%s: %+v", settings.Enforcement, problems)
+		}
+	}
 }
