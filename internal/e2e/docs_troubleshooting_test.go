@@ -14,7 +14,7 @@ import (
 // titlesIn returns the titles in message catalogs and in Go files.
 func titlesIn(patterns ...string) map[string]bool {
 	title := regexp.MustCompile(`(?m)^(?:Error|Warning): (.+)|` +
-		`(?:problem\.(?:Warnf|Errorf)\([^,]+,|warnOnce\(|[tT]itle\w* +:?=)\s*"([^"]+)"`)
+		`(?:problem\.(?:Warnf|Errorf)\([^,]+,|warnOnce\(|diags\.AddWarning\(|[tT]itle\w* +:?=)\s*"([^"]+)"`)
 
 	titles := map[string]bool{}
 	for _, file := range glob(patterns...) {
@@ -45,7 +45,7 @@ func TestDocs_TroubleshootingListsEveryStorageWarning(t *testing.T) {
 		}
 	}
 
-	maps.Copy(storage, titlesIn("internal/testdata/messages/*"))
+	maps.Copy(storage, titlesIn("internal/testdata/messages/*", "internal/providerconfig/safeguards.go"))
 	existing := slices.Collect(maps.Keys(storage))
 	for _, title := range listed {
 		if !slices.ContainsFunc(existing, func(other string) bool { return strings.HasPrefix(other, title) }) {

@@ -96,12 +96,13 @@ func targetUnknownConfig(t *testing.T, f *follower) ending {
 	return ending{configuration: late}
 }
 
-func keepTieringDuringDestroy(_ *testing.T, f *follower) ending {
+func keepTieringDuringDestroy(t *testing.T, f *follower) ending {
 	f.tierForeignTopics(tiered(`"t"`, tieredForAnHour), "t")
 
 	f.readMessage(f.Destroy(tftest.Failure), applyRemovedBlock)
-	f.readManual(tieredPage, "replace the resource with a `removed` block, and run `terraform apply`")
-	f.ApplyConfig(strings.Replace(blockWith(docs(tieredPage), "removed {"), ".audit", ".t", 1))
+	f.readManual(tieredPage, "Replace the resource with the `removed` block below.", "3. Run `terraform apply`.")
+	f.ApplyConfig(strings.Replace(blockWith(docs(tieredPage), "removed {"), ".audit", ".t", 1)).
+		Omits(t, "1 to destroy")
 	f.Destroy(tftest.Success)
 	f.expectTieredForAnHour("t")
 	return ending{}

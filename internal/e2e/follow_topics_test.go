@@ -217,12 +217,12 @@ func clearInheritedSetting(t *testing.T, f *follower) ending {
 	f.Plan(tftest.Changes).Contains(t, `- "retention.ms" = "86400000"`)
 
 	f.readManual("guides/troubleshooting.md",
-		"add the setting to `config` with a value that differs from the one that the plan shows, and apply",
-		"For a retention, choose a higher value", "Then remove the setting from `config`, and apply again.")
+		"Add the setting to `config` with a value that differs from the one that the plan shows.",
+		"For a retention, choose a higher value", "3. Remove the setting from `config`")
 	f.ApplyConfig(configured(`"retention.ms" = 86400001`)).Omits(t, "Warning")
 	expectOverrides(t, f.fake, "t", map[string]string{"retention.ms": "86400001"})
 
-	f.ApplyConfig(topic("t", 1, ""))
+	f.ApplyConfig(topic("t", 1, "")).Omits(t, "Warning")
 	expectOverrides(t, f.fake, "t", nil)
 	return ending{configuration: topic("t", 1, "")}
 }
@@ -234,7 +234,7 @@ func destroyDespiteRejection(t *testing.T, f *follower) ending {
 	f.Write(topic("t", 1, "") + topic("foreign", 1, ""))
 	f.Destroy(tftest.Failure).Contains(t, titleFewer, titleExists)
 
-	f.readManual("guides/troubleshooting.md", "`terraform destroy -refresh=false` skips that plan")
+	f.readManual("guides/troubleshooting.md", "Run `terraform destroy -refresh=false`, which skips that plan.")
 	f.Destroy(tftest.Success, "-refresh=false")
 	return ending{}
 }
@@ -266,7 +266,7 @@ func importServerlessTopicAgain(t *testing.T, f *follower) ending {
 	f.Header = providerBlock(strings.ReplaceAll(f.fake.Bootstrap(), "127.0.0.1", host), "")
 	f.ExpectPlan(wanted, `- "segment.bytes"`)
 
-	f.readManual("guides/msk.md", "run `terraform state rm` and import the topic again")
+	f.readManual("guides/upgrading.md", "Run `terraform state rm ADDRESS`, and import the topic again.")
 	f.state("rm", topicT)
 	importTopic(f.Workspace, "t")
 	expectOverrides(t, f.fake, "t", own)

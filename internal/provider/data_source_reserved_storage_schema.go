@@ -147,7 +147,8 @@ func (d *reservedStorageDataSource) Schema(
 				"`max_partitions`."),
 			"peak_replicas_per_broker": integer("Replicas on the fullest broker if new ones are placed evenly. " +
 				"Compared with `max_replicas_per_broker`."),
-			"reserved_percent": number("`live_bytes` as a percentage of `capacity_bytes`, truncated to two decimals."),
+			"reserved_percent": number("`live_bytes` as a percentage of `capacity_bytes`, truncated to two decimals. " +
+				"It ignores `planned_topics`. To include them, divide `peak_bytes` by `capacity_bytes`."),
 			"limit_exceeded": schema.BoolAttribute{
 				Computed: true,
 				MarkdownDescription: "Whether the budget or a disk is above its limit, including `unreserved_bytes`, " +

@@ -52,7 +52,8 @@ func TestWholeClusters_PeakWhereTheyCount(t *testing.T) {
 	}
 	expectInReference(t, fmt.Sprint(allClusters, " clusters"))
 	for _, shape := range trafficShapes[1:] {
-		expectInReference(t, fmt.Sprint(strings.ToLower(shape.name), " days differ by ", shape.spread))
+		expectInReference(t,
+			fmt.Sprintf("%s days deviate by about %.0f%%", strings.ToLower(shape.name), 100*shape.spread))
 	}
 	for _, shape := range trafficShapes {
 		sorted, n := slices.Sorted(slices.Values(peaks[shape])), len(peaks[shape])
