@@ -133,7 +133,7 @@ func finishFailedRename(t *testing.T, f *follower) ending {
 	f.Apply(tftest.Failure, "-replace="+userT, "-replace="+quotaT)
 
 	f.provoke(named("old"), "If this plan reverts a new name whose apply has failed, first apply the new name again, "+
-		"and then revert it.")
+		"which deletes the old one, and then revert it.")
 	f.ApplyConfig(named("new"))
 	f.ApplyConfig(named("old"))
 	return ending{

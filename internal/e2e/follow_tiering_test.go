@@ -133,7 +133,7 @@ func stopCopyingInConfig(t *testing.T, f *follower) ending {
 	f.ApplyConfig(tieredInConfig())
 	f.fill("t")
 
-	f.provoke(configured(`"remote.storage.enable" = false`), "remove the local retention, and set "+setting)
+	f.provoke(configured(`"remote.storage.enable" = false`), "remove the local retention", setting+" in config")
 	f.ApplyConfig(configured(tieredOn + ", " + setting))
 	expectOverrides(t, f.fake, "t", map[string]string{enableKey: "true", "remote.log.copy.disable": "true"})
 	return ending{configuration: configured(tieredOn + ", " + setting)}
@@ -145,7 +145,7 @@ func stopCopyingInResource(t *testing.T, f *follower) ending {
 	f.ApplyConfig(beside(tieredForAnHour))
 	f.fill("t")
 
-	f.provoke(beside("enabled = false"), "remove the local retention", "set its "+argument+" instead")
+	f.provoke(beside("enabled = false"), "remove the local retention", argument+" in a "+tieredKind)
 	f.ApplyConfig(beside(argument))
 	expectOverrides(t, f.fake, "t", map[string]string{enableKey: "true", "remote.log.copy.disable": "true"})
 	return ending{configuration: beside(argument)}

@@ -143,7 +143,7 @@ func untaintAfterWarning(_ *testing.T, f *follower) ending {
 	f.Taint(topicT)
 	protected := topic("t", 1, "deletion_protection = true")
 
-	follow(f.Workspace, f.provoke(protected, "may not stop this replacement"), "terraform untaint ADDRESS")
+	follow(f.Workspace, f.provoke(protected, "despite deletion_protection"), "terraform untaint ADDRESS")
 	f.Apply(tftest.Success)
 	return ending{configuration: protected}
 }

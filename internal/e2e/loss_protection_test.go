@@ -227,7 +227,7 @@ func expectNoPromiseOfProtection(t *testing.T, output tftest.Result) {
 	t.Helper()
 	rest := strings.NewReplacer(
 		"To protect topics, set deletion_protection = true.", "",
-		"Deletion protection may not stop this replacement", "",
+		"The apply may delete the topic despite deletion_protection", "",
 		"The topic is not protected, because its resource sets deletion_protection = false.", "",
 	).Replace(output.Flat())
 
