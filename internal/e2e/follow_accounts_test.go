@@ -141,25 +141,28 @@ func finishFailedRename(t *testing.T, f *follower) ending {
 	}
 }
 
+// The revoked entry belongs to a principal that the warning does not name.
 func mergeAndRevoke(t *testing.T, f *follower) ending {
-	byPosition := func(topics string) string {
-		return tftest.Access("t", "User:app",
-			"for_each = { for i, name in "+topics+" : i => name }\ntopics = { read = [each.value] }")
+	const kept = `["app", "b"], ["app", "c"]`
+	byPosition := func(entries string) string {
+		return tftest.Access("t", "User:${each.value[0]}",
+			"for_each = { for i, entry in ["+entries+"] : i => entry }\ntopics = { read = [each.value[1]] }")
 	}
-	merged := func(topics ...string) string { return tftest.Access("all", "User:app", tftest.ReadTopics(topics...)) }
-	f.ApplyConfig(byPosition(`["revoked", "b", "c"]`))
+	f.ApplyConfig(byPosition(`["revoked", "a"], ` + kept))
 
-	f.provoke(byPosition(`["b", "c"]`),
-		"first list every ACL of the old resources in one new resource, including those that you want to revoke",
+	f.provoke(byPosition(kept),
+		"first list every ACL of the old resources in one new resource for each principal",
+		"Include the ACLs and principals that you want to revoke.",
 		"Replace the old resources with a removed block that has destroy = false, and apply.",
-		"remove the unwanted ACLs from the new resource in a second apply")
-	f.ApplyConfig(merged("revoked", "b", "c") + removedBlock(accessT))
+		"remove the unwanted ACLs in a second apply")
+	merged := tftest.Access("app", "User:app", tftest.ReadTopics("b", "c"))
+	f.ApplyConfig(merged + tftest.Access("revoked", "User:revoked", tftest.ReadTopics("a")) + removedBlock(accessT))
 	if n := f.fake.Requests()["DeleteACLs"]; n > 0 {
 		t.Errorf("the merge has sent %d deletions", n)
 	}
 
-	f.ApplyConfig(merged("b", "c"))
-	return ending{configuration: merged("b", "c"), acls: readACLs("app", "b", "c")}
+	f.ApplyConfig(merged)
+	return ending{configuration: merged, acls: readACLs("app", "b", "c")}
 }
 
 func listForeignACLs(t *testing.T, f *follower) ending {
@@ -248,7 +251,7 @@ func forgetOwnEntry(_ *testing.T, f *follower) ending {
 	f.becomeAdministrator(administrators(`["tf", "kept", "revoked"]`))
 
 	f.provoke(administrators(`["kept"]`), forgetOneEntry)
-	f.readManual("guides/access.md", "For one entry of a `for_each`, run `terraform state rm` and delete the entry")
+	f.readManual("guides/access.md", "run `terraform state rm` instead, and exclude the entry from that resource only")
 	f.state("rm", accessT+`["tf"]`)
 	f.Apply(tftest.Success)
 	return ending{

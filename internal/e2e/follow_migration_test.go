@@ -203,8 +203,8 @@ func mergeOldACLs(t *testing.T, f *follower) ending {
 	f.Env["TF_VAR_consumes"] = `["kept", "revoked"]`
 	f.ApplyConfig(old)
 
-	f.readManual(migrationGuide, "List **every** ACL of the old resources in the new one",
-		"Remove the unwanted ACLs from the new resource, and apply again.")
+	f.readManual(migrationGuide, "List **every** ACL of the old resources in a new resource for its principal",
+		"Remove the unwanted ACLs from the new resources, and apply again.")
 	f.ApplyConfig(merged).Contains(t, "0 to destroy")
 	if n := f.fake.Requests()["DeleteACLs"]; n > 0 {
 		t.Errorf("the merge has sent %d deletions", n)

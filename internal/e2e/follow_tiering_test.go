@@ -16,7 +16,8 @@ const (
 
 	// These sentences are in every message that advises a removed block during a destroy.
 	applyRemovedBlock = "removed block that has destroy = false. Then run terraform apply"
-	forgetOneEntry    = "For one entry of a for_each, run terraform state rm ADDRESS and delete the entry instead."
+	forgetOneEntry    = "For one entry of a for_each, run terraform state rm ADDRESS instead, and exclude the entry " +
+		"from that resource only."
 )
 
 func tieringInstructions() []instruction {
@@ -33,6 +34,7 @@ func tieringInstructions() []instruction {
 		{name: "stop managing tiering in config", title: titleConsent, follow: removeTieringFromConfig},
 		{name: "stop copying in config", title: titleConsent, follow: stopCopyingInConfig},
 		{name: "stop copying in the tiered storage resource", title: titleConsent, follow: stopCopyingInResource},
+		{name: "import a topic whose old type cannot be moved", title: titleExists, follow: importAfterRemovedBlock},
 		{name: "move tiered storage to another alias", follow: moveTieringToAnotherAlias},
 	}
 }
@@ -108,14 +110,33 @@ func keepTieringDuringDestroy(t *testing.T, f *follower) ending {
 	return ending{}
 }
 
+// The topics and their tiered storage share one collection.
 func forgetOneTieredEntry(_ *testing.T, f *follower) ending {
-	f.tierForeignTopics(tieredEach(`["t", "u"]`), "t", "u")
+	sharing := func(entries, more string) string {
+		return `locals { topics = toset(["t", "u"]) }` + "\n" +
+			topicAt("t", "${each.key}", 1, "for_each = local.topics") +
+			tiered(topicT+"[each.key].name", "for_each = "+entries+"\n"+tieredForAnHour+"\n"+more)
+	}
+	f.ApplyConfig(sharing("local.topics", ""))
+	f.fill("t", "u")
 
-	f.provoke(tieredEach(`["u"]`), forgetOneEntry)
-	f.readManual(tieredPage, "For one entry of a `for_each`, run `terraform state rm` and delete the entry instead.")
+	f.provoke(sharing("local.topics", `enabled = each.key != "t"`), forgetOneEntry,
+		"Keep it in a collection that other resources use")
+	f.readManual(tieredPage, "run `terraform state rm` instead, and exclude the entry from this resource only")
 	f.state("rm", tieredT+`["t"]`)
 	f.expectTieredForAnHour("t", "u")
-	return ending{configuration: tieredEach(`["u"]`)}
+	return ending{configuration: sharing(`setsubtract(local.topics, ["t"])`, "")}
+}
+
+// No moved block converts a tiered storage resource to a topic.
+func importAfterRemovedBlock(t *testing.T, f *follower) ending {
+	f.tierForeignTopics(tiered(`"t"`, tieredForAnHour), "t")
+	replaced := tieredInConfig() + removedBlock(tieredT)
+
+	message := f.provoke(replaced, "If Terraform cannot move that type, first give the old resource a removed block")
+	f.ApplyConfig(replaced + blockIn(t, message, "import"))
+	f.expectTieredForAnHour("t")
+	return ending{configuration: tieredInConfig()}
 }
 
 func removeTieringFromConfig(_ *testing.T, f *follower) ending {

@@ -110,7 +110,7 @@ func TestRealTopic_NewProtectionStopsATaint(t *testing.T) {
 	fewer := topic("t", 1, "deletion_protection = true")
 	follow(w, w.ExpectError(fewer, titleFewer), "terraform taint ADDRESS")
 	follow(w, w.ExpectError(fewer, titleProtected,
-		"untaint it, apply deletion_protection = false with its current partitions, and then taint it again"),
+		"untaint it, and apply deletion_protection = false with its current partitions. Then taint it again"),
 		"terraform untaint ADDRESS")
 	w.ApplyConfig(topic("t", 2, "deletion_protection = false"))
 	w.Taint(topicT)

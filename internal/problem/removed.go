@@ -8,5 +8,7 @@ package problem
 const RemovedBlockCaveat = "Then run terraform apply, because terraform destroy can ignore a removed block that has " +
 	"not been applied. " + RemovedEntryCaveat
 
-// RemovedEntryCaveat belongs to any advice to use a removed block, because that block takes no instance key.
-const RemovedEntryCaveat = "For one entry of a for_each, run terraform state rm ADDRESS and delete the entry instead."
+// RemovedEntryCaveat belongs to any advice to use a removed block, because that block takes no instance key. Topics
+// often share their for_each with the resource that is given up.
+const RemovedEntryCaveat = "For one entry of a for_each, run terraform state rm ADDRESS instead, and exclude the " +
+	"entry from that resource only. Keep it in a collection that other resources use, or Terraform destroys those."

@@ -84,6 +84,6 @@ func taintedTopicProtected(name string) []problem.Problem {
 			"If you have renamed its block, module or key, add a moved block. If the configuration lists the topic "+
 			"twice, remove the block that was added last.\n"+
 			"If the resource is tainted, run terraform untaint ADDRESS to keep the topic.\n"+
-			"To replace the topic and lose all its records, untaint it, apply deletion_protection = false with its "+
-			"current partitions, and then taint it again.", name).Shared()}
+			"To replace or destroy the topic and lose all its records, untaint it, and apply "+
+			"deletion_protection = false with its current partitions. Then taint it again, or destroy it.", name).Shared()}
 }

@@ -4,6 +4,7 @@
 package storagelimit
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
@@ -49,37 +50,54 @@ func warnFirstReservation(l *Ledger, b *booking) []problem.Problem {
 }
 
 // CheckFirstLimit warns, once for the plan, about first size limits that fit the budget, but take a disk above its
-// limit. It stays a warning under strict enforcement.
+// limit. Any topic that adds to the disk can find that, because Terraform may plan it last. The warning stays one under
+// strict enforcement.
 func (c Checker) CheckFirstLimit(topic string) []problem.Problem {
 	b := c.Ledger.bookings[topic]
-	if c.Enforcement == Off || b == nil || warnFirstReservation(c.Ledger, b) != nil {
+	if c.Enforcement == Off || b == nil {
 		return nil
 	}
 
 	for _, own := range b.demand {
-		if own.deferred == 0 || own.on.isHidden {
-			continue
-		}
-
-		next := saturating.Add(own.on.expected.value(), own.on.deferred.value())
-		if next > own.on.unscaledLimit() {
-			return c.warnFirstLimit(b, own.on, next)
+		if (own.deferred > 0 || own.added > 0) && own.on.exceedsLimitLater() {
+			return c.warnFirstLimit(own.on)
 		}
 	}
 	return nil
 }
 
-func (c Checker) warnFirstLimit(b *booking, on *constraint, bytes int64) []problem.Problem {
-	found := problem.Warnf(settingOf(b), "New size limit exceeds the disk limit",
-		"Topic %q had no size limit and now reserves %s. This plan passes, but the next one counts its new size "+
-			"limits in full, and they can fill %s to %s or more. The limit is %d%%.\n"+
-			"Add storage, or choose a lower size limit if the topic may delete its records sooner. Also check the "+
-			"other new size limits, because this warning only names one.",
-		b.topic.name, readable(b.firstReservation), on, units.FormatPercent(bytes, on.size, 0), on.limitPercent)
-	found.Kind = problem.StorageRisk
+// exceedsLimitLater reports whether first size limits add more than a small plan to a disk, which is then above its
+// limit.
+func (c *constraint) exceedsLimitLater() bool {
+	today := c.today()
+	isLarge := c.deferred.exceeds(max(0, today.allowance)) // a count or an almost full disk has a negative allowance
+	return !c.isHidden && isLarge && c.expectedLater() > today.limit
+}
 
-	if !c.Repeats.Claim(c.Subject, found.Shared()) {
+// expectedLater is what a disk counts from the next plan on.
+func (c *constraint) expectedLater() int64 {
+	return saturating.Add(c.expected.value(), c.deferred.value())
+}
+
+func (c Checker) warnFirstLimit(on *constraint) []problem.Problem {
+	l := c.Ledger
+	largest := l.ranked(func(b *booking) int64 { return b.demand.on(on).deferred })[0]
+	found := problem.Problem{
+		Severity: problem.Warning, Title: "New size limit exceeds the disk limit", Kind: problem.StorageRisk,
+	}
+	if warnFirstReservation(l, largest) != nil || !c.Repeats.Claim(c.Subject, found.Shared()) {
 		return nil
+	}
+
+	found.Detail = fmt.Sprintf("Topic %q had no size limit and now reserves %s. This plan passes, but the next one "+
+		"counts the new size limits in full, and %s can then be %s full or more. The limit is %s of its current size.\n"+
+		"Add storage, or choose a lower size limit if the topic may delete its records sooner. Also check the other "+
+		"new size limits, because this warning only names one.",
+		largest.topic.name, readable(largest.firstReservation), on,
+		units.FormatPercent(on.expectedLater(), on.size, 0), units.FormatPercent(on.today().limit, on.size, 0))
+	if l.cluster.Platform.Tiers != nil {
+		found.Detail += "\nOn a tiered topic, lower local.retention.bytes instead, which deletes no records. This " +
+			"warning may not count the limit that a kafkastorage_topic_tiered_storage sets in the same plan."
 	}
 	return []problem.Problem{found}
 }

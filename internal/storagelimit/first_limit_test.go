@@ -11,13 +11,14 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
-// warnFirstLimits returns the warnings about first size limits, for a plan that has all of the changes.
+// warnFirstLimits returns the warnings about first size limits, as each change of a plan is added.
 func (f *fixture) warnFirstLimits(settings storagelimit.Settings, changes ...storagelimit.Proposal) []problem.Problem {
-	ledger, _ := f.plan(settings, changes...)
+	ledger, _ := f.plan(settings)
 	checker := storagelimit.Checker{Ledger: ledger, Enforcement: settings.Enforcement, Repeats: &problem.Repeats{}}
 
 	var warnings []problem.Problem
 	for _, change := range changes {
+		ledger.Add(change)
 		checker.Subject = change.Topic
 		warnings = append(warnings, checker.CheckFirstLimit(change.Topic)...)
 	}
@@ -44,6 +45,7 @@ func TestCheckFirstLimit_WarnsOnceIfADiskExceedsItsLimit(t *testing.T) {
 	t.Parallel()
 	off := roomyBudget
 	off.Enforcement = storagelimit.Off
+	growing := reservingOnEachDisk("new", 110)
 
 	for name, test := range map[string]struct {
 		settings storagelimit.Settings
@@ -51,11 +53,14 @@ func TestCheckFirstLimit_WarnsOnceIfADiskExceedsItsLimit(t *testing.T) {
 		want     string
 	}{
 		"within the limit":        {roomyBudget, proposals{firstLimit("a", 230)}, ""},
-		"above the limit":         {roomyBudget, proposals{firstLimit("a", 250)}, "broker 0 to 8"},
-		"above it together":       {roomyBudget, proposals{firstLimit("a", 164), firstLimit("b", 163)}, "to 109%"},
+		"above the limit":         {roomyBudget, proposals{firstLimit("a", 250)}, "broker 0 can then be 84% full"},
+		"above it together":       {roomyBudget, proposals{firstLimit("a", 164), firstLimit("b", 163)}, "109% full"},
 		"strict":                  {strictly(roomyBudget), proposals{firstLimit("a", 250)}, "The limit is 80%"},
 		"a capacity above disks":  {aboveTheDisks, proposals{firstLimit("a", 250)}, "The limit is 80%"},
 		"the budget warns itself": {roomyBudget, proposals{firstLimit("a", 800)}, ""},
+		"before a new topic":      {roomyBudget, proposals{firstLimit("a", 150), growing}, `Topic "a" had no`},
+		"after a new topic":       {roomyBudget, proposals{growing, firstLimit("a", 150)}, `Topic "a" had no`},
+		"it may be tiered":        {roomyBudget, proposals{firstLimit("a", 250)}, "lower local.retention.bytes"},
 		"measured":                {measured, proposals{firstLimit("a", 250)}, ""},
 		"off":                     {off, proposals{firstLimit("a", 250)}, ""},
 		"a new topic":             {roomyBudget, proposals{firstLimit("new", 250)}, ""},
@@ -71,5 +76,20 @@ func TestCheckFirstLimit_WarnsOnceIfADiskExceedsItsLimit(t *testing.T) {
 				t.Errorf("want %q, got %+v", test.want, got)
 			}
 		})
+	}
+}
+
+// No lower limit would bring this disk of 1,000 MiB below 80%, and the new one adds less than 1%.
+func TestCheckFirstLimit_DoesNotBlameASmallLimitForAFullDisk(t *testing.T) {
+	t.Parallel()
+	unbounded := topic(1, 1, 7*day, unlimited)
+	busy := newFixture(3, 1000*mib).placed("a", unbounded, mib, 0).placed("other", unbounded, 870*mib, 0)
+	settings := roomyBudget
+	settings.CapacityBytes = 3000 * mib
+
+	for mebibytes, want := range map[int64]int{5: 0, 50: 1} {
+		if got := busy.warnFirstLimits(settings, firstLimit("a", mebibytes)); len(got) != want {
+			t.Errorf("%d MiB: %+v", mebibytes, got)
+		}
 	}
 }
