@@ -35,6 +35,7 @@ func tieringInstructions() []instruction {
 		{name: "stop copying in config", title: titleConsent, follow: stopCopyingInConfig},
 		{name: "stop copying in the tiered storage resource", title: titleConsent, follow: stopCopyingInResource},
 		{name: "import a topic whose old type cannot be moved", title: titleExists, follow: importAfterRemovedBlock},
+		{name: "end tiering in the tiered storage resource", follow: endTieringInResource},
 		{name: "move tiered storage to another alias", follow: moveTieringToAnotherAlias},
 	}
 }
@@ -170,6 +171,21 @@ func stopCopyingInResource(t *testing.T, f *follower) ending {
 	f.ApplyConfig(beside(argument))
 	expectOverrides(t, f.fake, "t", map[string]string{enableKey: "true", "remote.log.copy.disable": "true"})
 	return ending{configuration: beside(argument)}
+}
+
+// The topic is empty, as its remote tier is after step 2. TestRealDocs_EndingTieringLosesNoRecords has records.
+func endTieringInResource(t *testing.T, f *follower) ending {
+	beside := func(body string) string { return topic("t", 1, "") + tiered(reference, body) }
+	f.ApplyConfig(beside(tieredForAnHour))
+
+	f.readManual("guides/tiered-storage.md", "set `copy_disabled = true` in step 1, and `enabled = false` in step 3")
+	ended := beside("copy_disabled = true\nenabled = false" + allowRemoteDeletion)
+	f.ApplyConfig(beside("copy_disabled = true"))
+	f.ApplyConfig(ended).Omits(t, "Warning")
+	if enabled := f.fake.Overrides("t")[enableKey]; enabled != "false" {
+		t.Errorf("%s is %q", enableKey, enabled)
+	}
+	return ending{configuration: ended}
 }
 
 func moveTieringToAnotherAlias(_ *testing.T, f *follower) ending {

@@ -118,6 +118,13 @@ func TestSafeguards_FirstSizeLimitsThatFillADiskGetOneWarning(t *testing.T) {
 	planned, _ := w.SavePlan()
 	expectOneWarning(t, planned, title)
 	w.ExpectSavedPlanToApply()
+
+	// This is the check with which "Choosing a limit" ends its recipe for a guarantee.
+	w.Write(limited(110) + dataBlock("") +
+		`output "exceeded" { value = data.kafkastorage_reserved_storage.all.limit_exceeded }`)
+	if exceeded := w.Outputs()["exceeded"]; exceeded != true {
+		t.Errorf("limit_exceeded is %v", exceeded)
+	}
 }
 
 // The capacity is 2% above the sandbox's disks, which raises each limit by 16 GiB. Each of the topic's three replicas
