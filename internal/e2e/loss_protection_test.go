@@ -82,18 +82,27 @@ func protectionChanges() []protectionChange {
 			lifecycle: "ignore_changes = [name]", applied: applyFails, unapplied: isDeleted,
 		},
 
-		{name: "taint and rename", row: taintWith, taints: true, topicName: "u", applied: applyFails, unapplied: isDeleted},
+		{
+			name: "taint and rename", row: taintWith, taints: true, topicName: "u",
+			applied: applyFails, unapplied: isDeleted,
+		},
 		{
 			name: "taint with an unknown name", row: taintWith, taints: true, topicName: unknown, hasNewInput: true,
 			applied: applyFails, unapplied: isDeleted,
 		},
-		{name: "taint and adopt", row: taintWith, taints: true, provider: adopts, applied: applyFails, unapplied: isDeleted},
+		{
+			name: "taint and adopt", row: taintWith, taints: true, provider: adopts,
+			applied: applyFails, unapplied: isDeleted,
+		},
 		{
 			name: "taint with an unknown provider", row: taintWith, taints: true, hasNewKey: true,
 			applied: applyFails, unapplied: isDeleted,
 		},
 
-		{name: "taint without a refresh", taints: true, flag: "-refresh=false", applied: planFails, unapplied: planFails},
+		{
+			name: "taint without a refresh", taints: true, flag: "-refresh=false",
+			applied: planFails, unapplied: planFails,
+		},
 		{
 			name: "taint and adopt without a refresh", taints: true, flag: "-refresh=false", provider: adopts,
 			applied: applyFails, unapplied: isDeleted,

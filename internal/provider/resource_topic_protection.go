@@ -85,5 +85,6 @@ func taintedTopicProtected(name string) []problem.Problem {
 			"twice, remove the block that was added last.\n"+
 			"If the resource is tainted, run terraform untaint ADDRESS to keep the topic.\n"+
 			"To replace or destroy the topic and lose all its records, untaint it, and apply "+
-			"deletion_protection = false with its current partitions. Then taint it again, or destroy it.", name).Shared()}
+			"deletion_protection = false with its current partitions. Then taint it again, or destroy it.",
+		name).Shared()}
 }

@@ -90,7 +90,8 @@ func (c Checker) warnFirstLimit(on *constraint) []problem.Problem {
 	}
 
 	found.Detail = fmt.Sprintf("Topic %q had no size limit and now reserves %s. This plan passes, but the next one "+
-		"counts the new size limits in full, and %s can then be %s full or more. The limit is %s of its current size.\n"+
+		"counts the new size limits in full, and %s can then be %s full or more. The limit is %s of its current "+
+		"size.\n"+
 		"Add storage, or choose a lower size limit if the topic may delete its records sooner. Also check the other "+
 		"new size limits, because this warning only names one.",
 		largest.topic.name, readable(largest.firstReservation), on,
