@@ -122,7 +122,7 @@ func forgetOneTieredEntry(_ *testing.T, f *follower) ending {
 	f.fill("t", "u")
 
 	f.provoke(sharing("local.topics", `enabled = each.key != "t"`), forgetOneEntry,
-		"Keep it in a collection that other resources use")
+		"If other resources use the same collection, keep the entry there")
 	f.readManual(tieredPage, "run `terraform state rm` instead, and exclude the entry from this resource only")
 	f.state("rm", tieredT+`["t"]`)
 	f.expectTieredForAnHour("t", "u")

@@ -11,4 +11,5 @@ const RemovedBlockCaveat = "Then run terraform apply, because terraform destroy 
 // RemovedEntryCaveat belongs to any advice to use a removed block, because that block takes no instance key. Topics
 // often share their for_each with the resource that is given up.
 const RemovedEntryCaveat = "For one entry of a for_each, run terraform state rm ADDRESS instead, and exclude the " +
-	"entry from that resource only. Keep it in a collection that other resources use, or Terraform destroys those."
+	"entry from that resource only. If other resources use the same collection, keep the entry there, or " +
+	"Terraform destroys their instances for it."
