@@ -130,13 +130,15 @@ func TestRealPermissions_PlanWarnsAboutAHiddenTopic(t *testing.T) {
 	c := freshSecure(t)
 	c.create(kafkatest.RealTopic{Name: "t", Partitions: 1})
 	mayCreate := kafkatest.Grant{Operations: []string{"Create", "DescribeConfigs"}}
-	c.SetGrants(t, kafkatest.UserWriter, mayCreate)
+	ownTopics := kafkatest.Grant{Operations: []string{"Describe", "DescribeConfigs"}, TopicPrefix: "different"}
+	c.SetGrants(t, kafkatest.UserWriter, mayCreate, ownTopics)
 	w := tftest.WithProvider(t, c.as(kafkatest.UserWriter, ""))
 
 	warning := w.ExpectPlan(topic("t", 1, ""), "Warning: "+titleExists, "choose a different name")
 	w.ExpectPlan(topicAt("t", "different", 1, ""), "1 to add").Omits(t, titleExists)
 
-	advised := must(kafkatest.ParseGrants(warning.Text))[kafkatest.UserWriter]
-	c.SetGrants(t, kafkatest.UserWriter, append(advised, mayCreate)...)
+	warning.Contains(t, "--operation Describe --operation DescribeConfigs --topic 't'")
+	ownTopics.TopicPrefix = "t"
+	c.SetGrants(t, kafkatest.UserWriter, mayCreate, ownTopics)
 	w.ExpectError(topic("t", 1, ""), titleExists, "import {")
 }
