@@ -65,7 +65,11 @@ func TestRealEvidence_RaisedRetentionHidesNoGrowth(t *testing.T) {
 	testenv.SkipShort(t)
 	c, w := withDisksOf(t, 200, "")
 	c.write(history{name: "other", partitions: 3, retention: 6 * time.Hour, perDay: 40, ages: hourly(12)})
-	c.awaitDeletion("other", 6)
+
+	// A partition that still has its first record is less than a day old, so its measured rate would be zero.
+	for partition := range int32(3) {
+		c.AwaitOffsets(t, "other", partition, func(o kafkatest.Offsets) bool { return o.EarliestLocal >= 6 })
+	}
 
 	c.keep("other", 3*oneDay)
 	w.ExpectError(weekOf(16), titleLimit, "would fill broker")
