@@ -27,7 +27,7 @@ func manyTopics(label string, count int, body string) string {
 
 func keepsBytes(bytes int64) string { return fmt.Sprintf(`config = { "retention.bytes" = %d }`, bytes) }
 
-var countedTopics = regexp.MustCompile(`limit exceeded.*?\((\d+) changed topics? counted\)`)
+var countedTopics = regexp.MustCompile(`(?:limit exceeded|may run out).*?\((\d+) changed topics? counted\)`)
 
 func waitLog(t *testing.T) string { return filepath.Join(t.ArtifactDir(), "provider.log") }
 

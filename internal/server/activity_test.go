@@ -93,3 +93,39 @@ func TestActivity_EndsTheWait(t *testing.T) {
 		})
 	}
 }
+
+// The time is virtual. The error waits from 0 ms on, and the warning from 100 ms on. After the warning, Terraform plans
+// a resource that refers to it, which takes 200 ms.
+func TestActivity_ErrorOutwaitsAWarning(t *testing.T) {
+	t.Parallel()
+	const ms = time.Millisecond
+
+	for name, test := range map[string]struct{ interruptedAt, warningEnds, errorEnds time.Duration }{
+		"no interrupt":                   {time.Hour, (100 + 500) * ms, (600 + 200 + 500) * ms},
+		"an interrupt while both wait":   {300 * ms, 300 * ms, 300 * ms},
+		"an interrupt after the warning": {700 * ms, (100 + 500) * ms, 700 * ms},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			s, began := server{frameworkServer: idleFramework{}, activity: NewActivity()}, time.Now()
+			defer time.AfterFunc(test.interruptedAt, func() { _, _ = s.StopProvider(t.Context(), nil) }).Stop()
+
+			var warningEnded time.Duration
+			var warning sync.WaitGroup
+			warning.Go(func() {
+				time.Sleep(100 * ms)
+				s.call(t.Context(), s.activity.AwaitFirstLull)
+				warningEnded = time.Since(began)
+				s.call(t.Context(), func(context.Context) { time.Sleep(200 * ms) })
+			})
+
+			s.call(t.Context(), s.activity.AwaitLull)
+			errorEnded := time.Since(began)
+			warning.Wait()
+
+			if warningEnded != test.warningEnds || errorEnded != test.errorEnds {
+				t.Errorf("%s: the warning ended at %v and the error at %v, want %v and %v",
+					name, warningEnded, errorEnded, test.warningEnds, test.errorEnds)
+			}
+		})
+	}
+}

@@ -144,15 +144,22 @@ func withOption(state plan.State, option string) plan.State {
 	return state
 }
 
-func TestExcess_OnlyARejectionWaits(t *testing.T) {
+func TestCheck_OnlyAMessageAboutThePlansSumWaits(t *testing.T) {
 	t.Parallel()
+	waiting := []string{
+		"Storage limit exceeded", "Partition limit exceeded", "Topic has no size limit", "Storage may run out",
+		"Broker may exceed the partition limit",
+	}
+
 	for _, s := range scenarios() {
 		for _, afterFirstWrite := range []bool{false, true} {
 			f := *s.cluster
 			f.afterFirstWrite = afterFirstWrite
-			f.plan(s.settings, s.changes...)
+			_, problems := f.plan(s.settings, s.changes...)
 
-			needsPlan := strings.HasSuffix(s.want, "limit exceeded") || s.want == unbounded
+			needsPlan := slices.ContainsFunc(problems, func(p problem.Problem) bool {
+				return slices.Contains(waiting, p.Title)
+			})
 			if f.hasWaited != (needsPlan && !afterFirstWrite) {
 				t.Errorf("%s, after the first write %t: waited %t", s.name, afterFirstWrite, f.hasWaited)
 			}

@@ -26,7 +26,8 @@ func (c Checker) rejectUnbounded(caller *booking) problem.Problem {
 		return found
 	}
 
-	seen := c.awaitPlan()
+	const holdsBackPlan = false
+	seen := c.awaitPlan(holdsBackPlan)
 	topics := l.ranked(func(b *booking) int64 {
 		if b.unbounded || b.topic == caller.topic { // its other resource may have declared a rate meanwhile
 			return 1
