@@ -302,11 +302,11 @@ func TestAccess_ReportsAMissingAuthorizerOnce(t *testing.T) {
 	fake.Fail(t, kafkatest.Fault{Request: "DescribeACLs", Code: "SECURITY_DISABLED"})
 	w.ExpectError(both, "Cluster has no authorizer", "authorizer.class.name")
 
-	// A new resource that Terraform plans before the first refresh gets the full error, and the refresh a brief one.
+	// A new resource that Terraform plans before the first refresh gets the error, and so does that refresh.
 	w.Write(both + tftest.Access("c", "User:c", `topics = { read = ["x"] }`))
 	got := w.Plan(tftest.Failure)
-	if brief := got.Count("Another error"); brief > 1 || got.Count("Error: Cluster has no authorizer") != 1+brief {
-		t.Errorf("want one full error, and at most one that refers to it:\n%s", got.Text)
+	if n := got.Count("Error: Cluster has no authorizer"); n < 1 || n > 2 || got.Count("authorizer.class.name") != n {
+		t.Errorf("want one or two errors, each with the fix:\n%s", got.Text)
 	}
 }
 

@@ -6,7 +6,6 @@ package accounts
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/hashicorp/terraform-plugin-framework/diag"
@@ -99,7 +98,6 @@ func (a admin) missingPermission(title, operation string) []problem.Problem {
 	return []problem.Problem{problem.Problem{
 		Title:  title,
 		Detail: a.settings.Principal().Grant(problem.Cluster, operation),
-		Brief:  fmt.Sprintf("The provider's principal lacks %s on the cluster. %s", operation, problem.SeeOtherError),
 	}.Shared()}
 }
 

@@ -167,9 +167,9 @@ func TestReplacementInAnotherDirectory_Lifecycle(t *testing.T) {
 		t.Error("the password has changed")
 	}
 
-	// Terraform 1.8 and OpenTofu leave the old objects deposed, and the next plan says what to do about that.
+	// Terraform 1.8 and OpenTofu leave the old objects deposed, and the next plan refers to these steps.
 	if retry := f.Run("plan", "-no-color"); retry.Code == tftest.Failure {
-		retry.Contains(t, "terraform state rm ADDRESS")
+		retry.Contains(t, `see "Deposed objects" in the Troubleshooting guide`)
 		f.MustRun(tftest.Success, "state", "rm", userA, "kafkastorage_client_quota.a")
 		next.hcl += `
 import {

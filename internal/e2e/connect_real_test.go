@@ -200,8 +200,11 @@ func TestRealConnection_OneErrorNamesTheSetting(t *testing.T) {
 			w.Write(topic("a", 1, "") + topic("b", 1, ""))
 
 			got := w.Plan(tftest.Failure)
-			got.Contains(t, test.setting)
 			got.Omits(t, secrets...)
+			for _, text := range strings.Split(got.Text, "Error:")[1:] {
+				tftest.Result{Text: text}.Contains(t, test.setting)
+			}
+
 			all, titled := got.Count("Error:"), got.Count("Error: "+test.title)
 			if all != 2 || titled != 2 || got.Count(problem.SeeOtherError) != 1 {
 				t.Errorf("want the cause in two errors, one of them in full:\n%s", got.Text)

@@ -5,6 +5,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -18,6 +19,7 @@ func accountInstructions() []instruction {
 		{name: "move swapped accounts", title: titleSameUser, follow: moveSwappedAccounts},
 		{name: "forget a resource that only has duplicates", title: titleSameACL, follow: forgetDuplicateAccess},
 		{name: "finish a failed rename before the revert", title: titleSameUser, follow: finishFailedRename},
+		{name: "import deposed accounts", title: titleSameUser, follow: importDeposedAccounts},
 		{name: "merge ACLs, and then revoke", title: "The ACL may be missing briefly", follow: mergeAndRevoke},
 		{name: "list foreign ACLs", title: "Exclusive access would delete other ACLs", follow: listForeignACLs},
 		{name: "import an existing user", title: titleUserExists, follow: importExistingUser},
@@ -120,6 +122,29 @@ func forgetDuplicateAccess(t *testing.T, f *follower) ending {
 	return ending{configuration: remaining, acls: readACLs("app", "a", "b")}
 }
 
+const seeDeposedObjects = `If a replacement has failed, see "Deposed objects" in the Troubleshooting guide`
+
+// Only Terraform 1.8 and OpenTofu leave an object deposed without a successor, so the case edits the state as they do.
+func importDeposedAccounts(t *testing.T, f *follower) ending {
+	accounts := accountsOf("t", "app")
+	f.ApplyConfig(accounts)
+	state := filepath.Join(f.Dir, "terraform.tfstate")
+	writeText(t, state,
+		strings.ReplaceAll(readText(state), `"schema_version"`, `"deposed": "00000001", "schema_version"`))
+
+	f.provoke(accounts, seeDeposedObjects)
+	f.readManual("guides/troubleshooting.md", "run `terraform state rm ADDRESS`, and import the resource again")
+	var imports string
+	for i, id := range []string{"User:app", "app|SCRAM-SHA-512", "app|user"} {
+		f.readManual("guides/troubleshooting.md", "`"+strings.ReplaceAll(id, "|", `\|`)+"`")
+		f.state("rm", accountKinds[i]+".t")
+		imports += importBlock(accountKinds[i]+".t", id)
+	}
+
+	f.ApplyConfig(accounts + imports)
+	return withAccountsOf(accounts, "app")
+}
+
 // The replacement creates the new user and quota, and fails to delete the old ones, which become deposed.
 func finishFailedRename(t *testing.T, f *follower) ending {
 	named := func(user string) string {
@@ -132,8 +157,10 @@ func finishFailedRename(t *testing.T, f *follower) ending {
 	f.Write(named("new"))
 	f.Apply(tftest.Failure, "-replace="+userT, "-replace="+quotaT)
 
-	f.provoke(named("old"), "If this plan reverts a new name whose apply has failed, first apply the new name again, "+
-		"which deletes the old one, and then revert it.")
+	f.provoke(named("old"), seeDeposedObjects)
+	f.readManual("guides/troubleshooting.md", "## Deposed objects", "If the plan reverts a new name whose apply has "+
+		"failed, first apply the new name again, which deletes the old one. Then revert it.")
+	f.MustRun(tftest.Success, "show", "-no-color").Contains(t, "deposed")
 	f.ApplyConfig(named("new"))
 	f.ApplyConfig(named("old"))
 	return ending{

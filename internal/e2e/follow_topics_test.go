@@ -89,7 +89,7 @@ func topicInstructions() []instruction {
 		}},
 		{name: "untaint after a warning", title: titleDeletesData, follow: untaintAfterWarning},
 		{name: "keep an imported topic that ignores changes", title: titleProtected, follow: keepImportedTopic},
-		{name: "recreate a protected topic", deletions: 1, follow: recreateProtectedTopic},
+		{name: "recreate a protected topic", title: titleFewer, deletions: 1, follow: recreateProtectedTopic},
 		{name: "import and forget an internal topic", title: titleInternal, follow: importAndForgetInternalTopic},
 		{name: "forget a recreated topic", title: titleIdentityMismatch, follow: forgetRecreatedTopic},
 		{
@@ -164,6 +164,8 @@ func recreateProtectedTopic(t *testing.T, f *follower) ending {
 	f.ApplyConfig(topic("t", 2, ""))
 	f.fill("other")
 
+	f.provoke(topic("t", 1, ""), "apply deletion_protection = false on the topic, with partitions = 2. 2. Stop",
+		"3. Run terraform taint ADDRESS", "4. Restore deletion_protection")
 	f.readManual("guides/data-loss.md",
 		"set `deletion_protection = false` on it, and apply. Do not lower `partitions` yet.",
 		"Run `terraform taint ADDRESS`, and lower `partitions`.", "Restore `deletion_protection`, and apply again.")

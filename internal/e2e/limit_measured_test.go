@@ -197,8 +197,13 @@ func TestMeasured_ExplainsUnreadableDisks(t *testing.T) {
 
 			got := w.Plan(tt.code)
 			got.Contains(t, tt.wantText...)
-			if n := got.Count("kafka-acls.sh") + got.Count("Set capacity_bytes") + got.Count("of broker 0"); n != 1 {
-				t.Errorf("the cause appears %d times:\n%s", n, got.Text)
+
+			want := 1
+			if tt.code == tftest.Failure {
+				want = 2 // the data source and one of the topics get an error, and each names the fix
+			}
+			if n := got.Count("kafka-acls.sh") + got.Count("Set capacity_bytes") + got.Count("of broker 0"); n != want {
+				t.Errorf("the cause appears %d times, want %d:\n%s", n, want, got.Text)
 			}
 		})
 	}

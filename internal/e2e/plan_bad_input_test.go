@@ -118,7 +118,8 @@ func TestBadInput_RemovedBlockOfAProtectedTopic(t *testing.T) {
 	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), "deletion_protection = true"))
 	w.Converge(topic("a", 1, "") + topic("b", 1, ""))
 
-	w.ExpectError(topic("a", 1, ""), titleProtected, "restore its block", "deletion_protection = false on this topic")
+	w.ExpectError(topic("a", 1, ""), titleProtected,
+		"restore the topic's block", "deletion_protection = false on this topic")
 	w.Converge(topic("a", 1, "") + topic("b", 1, "deletion_protection = false"))
 	w.Converge(topic("a", 1, ""))
 	w.ExpectError("", titleProtected)

@@ -25,6 +25,9 @@ func Messages(tb testing.TB, section string, problems []problem.Problem) {
 		}
 		severity := []string{"Error", "Warning", "Advice"}[p.Severity]
 		fmt.Fprintf(&got, "\n%s: %s\n  at %q\n%s\n", severity, p.Title, p.At, p.Message())
+		if p.Brief != "" && p.Brief != p.Detail {
+			fmt.Fprintf(&got, "  if repeated:\n%s\n", p.Brief)
+		}
 	}
 
 	file := "../testdata/messages/" + strings.ToLower(strings.ReplaceAll(section, " ", "-")) + ".golden"

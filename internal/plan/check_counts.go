@@ -52,9 +52,13 @@ func checkPartitions(change Change) []problem.Problem {
 	}
 	return []problem.Problem{problem.Errorf("partitions", title,
 		"Topic %q has %s, and Kafka cannot remove partitions. Set partitions to %d or more.\n"+
-			"To recreate the topic with fewer partitions and lose all its records, first stop its clients, which "+
-			"could create it again with the cluster's defaults. Then taint it (-replace fails with this error):\n"+
-			"  terraform taint ADDRESS", name, units.Count(current, "partition"), current)}
+			"To recreate the topic with fewer partitions and lose all its records:\n"+
+			"1. If the topic or the provider has deletion_protection, apply deletion_protection = false on the "+
+			"topic, with partitions = %[3]d.\n"+
+			"2. Stop the topic's clients, which could create it again with the cluster's defaults.\n"+
+			"3. Run terraform taint ADDRESS (-replace fails with this error), and apply the lower partition count.\n"+
+			"4. Restore deletion_protection if you have changed it, and apply again.",
+		name, units.Count(current, "partition"), current)}
 }
 
 // checkReplicationFactor checks a change of an existing topic's replication factor. New topics are left to Kafka, which

@@ -59,13 +59,22 @@ func (g *topicGuard) protectsFromReplacement(name string, config *topicModel) bo
 
 const titleProtected = "Topic is protected from deletion"
 
-// topicProtected returns the error for a deletion or a rename.
+const howToDeleteProtected = "If the deletion is intended, restore the topic's block as it was, set " +
+	"deletion_protection = false on this topic, and apply. Then plan the deletion again.\n" +
+	"If the topic is tainted, run terraform untaint ADDRESS first."
+
+// topicProtected returns the error for a deletion that no moved block prevents, such as that for a new name.
 func topicProtected(name string) []problem.Problem {
 	return []problem.Problem{problem.Errorf("", titleProtected,
+		"Topic %q would be deleted with all its records.\n"+howToDeleteProtected, name)}
+}
+
+// removedTopicProtected returns the error for the plan of a destroy. A renamed block looks the same to the provider.
+func removedTopicProtected(name string) []problem.Problem {
+	return []problem.Problem{problem.Errorf("", titleProtected,
 		"Topic %q would be deleted with all its records.\n"+
-			"If that is intended, restore its block as it was, set deletion_protection = false on this topic, "+
-			"and apply. Then plan the deletion again.\n"+
-			"If the topic is tainted, run terraform untaint ADDRESS first.", name)}
+			"If you have renamed its block, module or key, add a moved block, and keep the topic's name.\n"+
+			howToDeleteProtected, name)}
 }
 
 // replacedTopicProtected returns the error for -replace and replace_triggered_by.
@@ -79,12 +88,13 @@ func replacedTopicProtected(name string) []problem.Problem {
 // taintedTopicProtected returns the error for a taint. A copied or renamed block looks the same to the provider, so the
 // message must hold for those too.
 func taintedTopicProtected(name string) []problem.Problem {
-	return []problem.Problem{problem.Errorf("name", titleProtected,
+	found := problem.Errorf("name", titleProtected,
 		"Topic %q is protected, but Terraform plans to create it again.\n"+
-			"If you have renamed its block, module or key, add a moved block. If the configuration lists the topic "+
-			"twice, remove the block that was added last.\n"+
 			"If the resource is tainted, run terraform untaint ADDRESS to keep the topic.\n"+
-			"To replace or destroy the topic and lose all its records, untaint it, and apply "+
-			"deletion_protection = false with its current partitions. Then taint it again, or destroy it.",
-		name).Shared()}
+			"If you have renamed its block, module or key, add a moved block.", name).Shared()
+	found.Brief = found.Detail + " " + problem.SeeOtherError
+	found.Detail += " If the configuration lists the topic twice, remove the block that was added last.\n" +
+		"To replace or destroy the topic and lose all its records, untaint it, and apply " +
+		"deletion_protection = false with its current partitions. Then taint it again, or destroy it."
+	return []problem.Problem{found}
 }

@@ -53,23 +53,33 @@ func describeConnectionFailure(err error, settings providerconfig.Settings) prob
 			Detail: strings.TrimSpace(problem.Sentence(response) + "\n" + settings.MissingPermission(err)),
 		}
 	case errors.As(err, &failed):
-		text := failed.Fix
-		if failed.Setting != "" {
-			text += fmt.Sprintf("\nProvider argument: %s%s.", failed.Setting,
-				providerconfig.EnvironmentHint(failed.Setting))
-		}
-
-		if settings.IgnoresAllProxy && failed.IsNetwork() {
-			text += "\nThe provider ignores ALL_PROXY. To connect through a SOCKS5 proxy, set proxy_url."
-		}
-		tried := fmt.Sprintf("Tried %s %s: %s", failed.Server, describeConnection(settings.Kafka), failed.Detail)
-		return problem.Problem{
-			Title: failed.Title, Detail: text + "\n\n" + tried,
-			Brief: strings.TrimRight(tried, ". ") + ". " + problem.SeeOtherError,
-		}
+		return describeConnectError(failed, settings)
 	}
 
-	return problem.Errorf("", "Kafka cluster cannot be reached", "%v.", err)
+	found := problem.Errorf("", "Kafka cluster cannot be reached", "%v.", err)
+	if errors.Is(err, context.DeadlineExceeded) {
+		found.Detail += "\nCheck the brokers' logs. If the brokers are only slow, raise request_timeout."
+	}
+	return found
+}
+
+func describeConnectError(failed *conn.ConnectError, settings providerconfig.Settings) problem.Problem {
+	full, brief := failed.Fix, failed.Fix
+	if failed.Setting != "" {
+		full += fmt.Sprintf("\nProvider argument: %s%s.", failed.Setting,
+			providerconfig.EnvironmentHint(failed.Setting))
+		brief += fmt.Sprintf(" Provider argument: %s.", failed.Setting)
+	}
+	if settings.IgnoresAllProxy && failed.IsNetwork() {
+		full += "\nThe provider ignores ALL_PROXY. To connect through a SOCKS5 proxy, set proxy_url."
+	}
+
+	tried := fmt.Sprintf("Tried %s %s", failed.Server, describeConnection(settings.Kafka))
+	return problem.Problem{
+		Title:  failed.Title,
+		Detail: fmt.Sprintf("%s\n\n%s: %s", full, tried, failed.Detail),
+		Brief:  fmt.Sprintf("%s\n%s. %s", brief, tried, problem.SeeOtherError),
+	}
 }
 
 const titleInterrupted = "Request to Kafka was interrupted"
