@@ -81,7 +81,7 @@ func newSession(settings providerconfig.Settings, version string, terraform tfru
 
 		var err error
 		if client, err = kafka.New(settings.Kafka, options); err != nil {
-			return nil, fmt.Errorf("provider configuration: %w", err)
+			return nil, err
 		}
 	}
 	return sessionWith(client, settings, terraform), nil

@@ -127,7 +127,7 @@ func TestTLS_ReadsAllKeyFormats(t *testing.T) {
 
 		other := must[*ecdsa.PrivateKey](t)(ecdsa.GenerateKey(elliptic.P256(), rand.Reader))
 		settings.Certificate = selfSigned(t, other)
-		expectError(t, name, settings, "cannot be used together")
+		expectError(t, name, settings, "private_key_pem does not match any certificate")
 	}
 }
 
@@ -178,8 +178,16 @@ func TestTLS_ReadsContentAndFiles(t *testing.T) {
 		}
 	}
 
+	der := filepath.Join(t.TempDir(), "key.der")
+	if err := os.WriteFile(der, must[[]byte](t)(x509.MarshalPKCS8PrivateKey(private)), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
 	sesame := NewSecret("sesame")
 	for want, settings := range map[string]TLS{
+		"ca_pem names a file that is not in":  {CA: der},
+		"certificate_pem names a file that":   {Certificate: der, Key: NewSecret(key)},
+		"private_key_pem names a file that":   {Certificate: root, Key: NewSecret(der), Passphrase: sesame},
 		"readable file: no such file":         {CA: "/nonexistent/ca.pem"},
 		"ca_pem contains no PEM certificate":  {CA: key},
 		"private_key_pem is neither PEM":      {Certificate: root, Key: NewSecret(strings.Repeat("MIGHAgEA", 23))},
