@@ -21,6 +21,7 @@ func accountInstructions() []instruction {
 		{name: "finish a failed rename before the revert", title: titleSameUser, follow: finishFailedRename},
 		{name: "import deposed accounts", title: titleSameUser, follow: importDeposedAccounts},
 		{name: "merge ACLs, and then revoke", title: "The ACL may be missing briefly", follow: mergeAndRevoke},
+		{name: "remove a deny for all others", title: "Deny ACL overrides every allow ACL", follow: removeWildcardDeny},
 		{name: "list foreign ACLs", title: "Exclusive access would delete other ACLs", follow: listForeignACLs},
 		{name: "import an existing user", title: titleUserExists, follow: importExistingUser},
 		{name: "apply the existing rate first", title: titleQuotaExists, follow: applyExistingRate},
@@ -190,6 +191,20 @@ func mergeAndRevoke(t *testing.T, f *follower) ending {
 
 	f.ApplyConfig(merged)
 	return ending{configuration: merged, acls: readACLs("app", "b", "c")}
+}
+
+// A deny that has been applied is no longer new, so it causes no warning.
+func removeWildcardDeny(t *testing.T, f *follower) ending {
+	allowed := tftest.Access("t", "User:app", tftest.ReadTopics("t"))
+	denied := allowed + tftest.Access("others", "User:*", tftest.ReadTopics("t")+`permission = "deny"`)
+	f.ApplyConfig(allowed)
+	report := reportTo(f.Workspace)
+
+	f.provoke(denied, "remove these deny ACLs, and allow only those principals")
+	report.take().Contains(t, "Revokes access for all principals")
+	f.Converge(denied)
+	f.ApplyConfig(allowed).Omits(t, "Warning")
+	return ending{configuration: allowed, acls: readACLs("app", "t")}
 }
 
 func listForeignACLs(t *testing.T, f *follower) ending {

@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
 )
 
 // AccountKind is what a plan manages for an account.
@@ -72,12 +74,26 @@ func (a Account) revocation() Revocation {
 	return worst
 }
 
-// revoked counts the principals that lose access, and the others that may. A user and its ACLs count once.
+// isEveryone reports whether the account stands for all principals, and therefore cannot be counted as one.
+func (a Account) isEveryone() bool { return a.Kind == ACLs && a.Name == access.AnyPrincipal }
+
+// revocationForEveryone is the most serious one among the ACLs for all principals.
+func (p Plan) revocationForEveryone() Revocation {
+	worst := KeepsAccess
+	for _, a := range p.Accounts {
+		if a.isEveryone() {
+			worst = min(worst, a.revocation())
+		}
+	}
+	return worst
+}
+
+// revoked counts the single principals that lose access, and the others that may. A user and its ACLs count once.
 func (p Plan) revoked() (certain, possible int) {
 	byName := map[string]Revocation{}
 	for _, a := range p.Accounts {
 		switch revocation := a.revocation(); {
-		case revocation == KeepsAccess:
+		case revocation == KeepsAccess, a.isEveryone():
 		case a.Name == "":
 			possible++
 		default:

@@ -180,6 +180,26 @@ func TestMarkdown_FirstLineIsEnoughToDecide(t *testing.T) {
 	}
 }
 
+func TestMarkdown_WildcardIsNotOnePrincipal(t *testing.T) {
+	t.Parallel()
+	acls := func(name string, revocation report.Revocation) report.Account {
+		return report.Account{Kind: report.ACLs, Name: name, Edits: []report.Edit{{Revocation: revocation}}}
+	}
+	both := []report.Account{acls("User:*", report.Revokes), acls("User:app", report.Revokes)}
+
+	for want, accounts := range map[string][]report.Account{
+		"**Revokes access for all principals (`User:*`).**":    {acls("User:*", report.Revokes)},
+		"**May revoke access for all principals (`User:*`).**": {acls("User:*", report.MayRevoke)},
+		"**The ACLs of `User:*` change.**":                     {acls("User:*", report.KeepsAccess)},
+		"(`User:*`), and revokes access for 1 principal.**":    both,
+		"ACLs of 1 principal and the ACLs of `User:*` change.": both,
+	} {
+		if got := render(report.Plan{Accounts: accounts, SeesResources: true}); !strings.Contains(got, want) {
+			t.Errorf("%s\nwant: %s", got, want)
+		}
+	}
+}
+
 func TestMarkdown_ShowsTheFullMessageOfACauseOnce(t *testing.T) {
 	t.Parallel()
 	var p report.Plan

@@ -7,6 +7,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/access"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 )
 
@@ -63,13 +64,8 @@ func (p Plan) hasProblem(severity problem.Severity, kind problem.Kind) bool {
 func (p Plan) describeHarm() string {
 	var parts []string
 	add := func(verb, what string, certain, possible int, noun string) {
-		does := verb + "s"
-		if p.isRejected() {
-			does = "would " + verb
-		}
-
 		if certain > 0 {
-			parts, noun = append(parts, join(" ", does, what, counted(certain, noun))), "more "+noun
+			parts, noun = append(parts, join(" ", p.does(verb), what, counted(certain, noun))), "more "+noun
 		}
 		if possible > 0 {
 			parts = append(parts, join(" ", "may", verb, what, counted(possible, noun)))
@@ -82,12 +78,29 @@ func (p Plan) describeHarm() string {
 		return t.IsDeleted && t.Loss.IsChecked && !t.Loss.IsPossible
 	}), 0, "empty topic")
 
+	forEveryone := " access for all principals (" + code(access.AnyPrincipal) + ")"
+	switch p.revocationForEveryone() {
+	case Revokes:
+		parts = append(parts, p.does("revoke")+forEveryone)
+	case MayRevoke:
+		parts = append(parts, "may revoke"+forEveryone)
+	case KeepsAccess:
+	}
+
 	revoked, mayBeRevoked := p.revoked()
 	add("revoke", "access for", revoked, mayBeRevoked, "principal")
 	add("remove", "deletion protection from", count(p.Topics, func(t Topic) bool { return t.LosesProtection }), 0,
 		"topic")
 
 	return sentence(enumerate(parts, ", and "))
+}
+
+// does returns the form of a verb that has the plan as its subject.
+func (p Plan) does(verb string) string {
+	if p.isRejected() {
+		return "would " + verb
+	}
+	return verb + "s"
 }
 
 // describeChanges only denies a loss of records if every resource was seen, and every change was checked.
@@ -142,13 +155,18 @@ func (p Plan) changedThings() (things []string) {
 	}
 	accounts := map[AccountKind][]string{}
 	for _, a := range p.Accounts {
-		accounts[a.Kind] = append(accounts[a.Kind], a.Name)
+		if !a.isEveryone() {
+			accounts[a.Kind] = append(accounts[a.Kind], a.Name)
+		}
 	}
 
 	add("", "topic", topics)
 	add("", "user", accounts[User])
 	add("", "client quota", accounts[ClientQuota])
 	add("the ACLs of ", "principal", accounts[ACLs])
+	if slices.ContainsFunc(p.Accounts, Account.isEveryone) {
+		things = append(things, "the ACLs of "+code(access.AnyPrincipal))
+	}
 	return things
 }
 
