@@ -95,20 +95,24 @@ func adviseIgnoredRetention(c *check) *advice {
 		return nil
 	}
 
+	var ignored, described []string
 	for _, key := range []string{RetentionMs, RetentionBytes} {
-		limit, ok := c.number(key)
-		if !ok || !c.Overridden[key] || limit <= 0 || limit == math.MaxInt64 {
-			continue
-		}
-		return &advice{
-			title: "Retention has no effect on a compacted topic", involved: keys{key, CleanupPolicy},
-			extent: -float64(limit), // the lower the limit, the more the user expects to be deleted
-			text: fmt.Sprintf("has %s, which deletes nothing with cleanup.policy = compact. Remove %s, or set "+
-				"cleanup.policy to \"compact,delete\" to delete old records even if they are the latest of their key.",
-				c.describe(key), key),
+		if limit, ok := c.number(key); ok && c.Overridden[key] && limit > 0 && limit < math.MaxInt64 {
+			ignored, described = append(ignored, key), append(described, c.describe(key))
 		}
 	}
-	return nil
+	if len(ignored) == 0 {
+		return nil
+	}
+
+	limit, _ := c.number(ignored[0])
+	return &advice{
+		title: "Retention has no effect on a compacted topic", involved: slices.Concat(ignored, keys{CleanupPolicy}),
+		extent: -float64(limit), // the lower the limit, the more the user expects to be deleted
+		text: fmt.Sprintf("has %s, but retention deletes nothing with cleanup.policy = compact. Remove %s, or set "+
+			"cleanup.policy to \"compact,delete\" to delete old records even if they are the latest of their key.",
+			strings.Join(described, " and "), strings.Join(ignored, " and ")),
+	}
 }
 
 // adviseIgnoredTierSetting leaves a topic alone that has been tiered, because some services still apply its settings.

@@ -340,6 +340,14 @@ func TestCheck_UnknownAndUnchangedValues(t *testing.T) {
 	}
 }
 
+func TestCheck_OneWarningNamesBothIgnoredRetentions(t *testing.T) {
+	t.Parallel()
+	got := cluster("").Check(parseChange("cleanup.policy=compact retention.ms=86400000 retention.bytes=1073741824"))
+	if len(got) != 1 || !strings.Contains(got[0].Detail, "Remove retention.ms and retention.bytes,") {
+		t.Errorf("%+v", got)
+	}
+}
+
 func TestCheck_NoSegmentAdviceIfServiceFixesSegments(t *testing.T) {
 	t.Parallel()
 	service := topicconfig.Capabilities{Service: platform.ApsaraMQ.Topics}
