@@ -160,26 +160,26 @@ func (s Spec) integer(value string) (int64, *InvalidError) {
 	return n, nil
 }
 
-// conversionHint names the function that converts a value with a unit. It never suggests a number of its own, which
-// could delete records.
+// conversionHint converts a value with a unit, because a YAML file cannot call a function, and names that function too.
+// It never suggests a number of its own, which could delete records.
 func conversionHint(key, value string) string {
-	const hint = ". To use a unit, write provider::kafkastorage::%s(%q)"
+	const hint = ". Write %s or, in a Terraform file, provider::kafkastorage::%s(%q)"
 
 	switch {
 	case strings.HasSuffix(key, ".ms"):
 		if !strings.Contains(value, "M") { // which can mean months
 			value = strings.ToLower(value)
 		}
-		if _, err := units.ParseMs(value); err == nil {
-			return fmt.Sprintf(hint, "parse_duration_ms", value)
+		if ms, err := units.ParseMs(value); err == nil {
+			return fmt.Sprintf(hint, formatValue(key, ms), "parse_duration_ms", value)
 		}
 		return ". provider::kafkastorage::parse_duration_ms converts whole numbers with the units w, d, h, min and s"
 	case strings.HasSuffix(key, ".bytes"):
 		if match := ambiguousSize.FindStringSubmatch(value); match != nil {
 			value = match[1] + strings.ToUpper(match[2]) + "iB"
 		}
-		if _, err := units.ParseBytes(value); err == nil {
-			return fmt.Sprintf(hint, "parse_bytes", value)
+		if bytes, err := units.ParseBytes(value); err == nil {
+			return fmt.Sprintf(hint, formatValue(key, bytes), "parse_bytes", value)
 		}
 		return ". provider::kafkastorage::parse_bytes converts numbers with the units KiB, MiB, GiB and TiB"
 	}

@@ -218,6 +218,9 @@ func TestValidate_HintKeepsTheNumber(t *testing.T) {
 		{"retention.bytes", "5 MiB", `parse_bytes("5 MiB")`},
 		{"retention.bytes", "ten gigs", "parse_bytes converts"},
 		{"retention.ms", "30 Days", `parse_duration_ms("30 days")`},
+		{"segment.ms", "1d", "Write 86400000 (1 day) or"},
+		{"retention.ms", "6m", "Write 360000 (6 minutes) or"},
+		{"segment.bytes", "512MiB", "Write 536870912 (512 MiB) or"},
 		{"retention.ms", "3M", "parse_duration_ms converts"},
 		{"retention.ms", "1 year", "parse_duration_ms converts"},
 	} {

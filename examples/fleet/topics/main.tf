@@ -91,6 +91,7 @@ locals {
       "unknown key ${join(", ", local.unknown[name])}. Use ${join(", ", local.keys)}. Kafka's settings belong in config.",
 
       # A setting without a value would be removed from the topic.
+      try(entry.config == null, false) ? "config is empty. Remove that line, or indent Kafka's settings below it." :
       can(merge(local.decoded[name], {})) && can(merge(try(entry.config, {}), {})) &&
       can(merge(try(entry.allow_data_loss, {}), {})) && !strcontains(jsonencode(entry), ":null") ? "" :
       "write each setting on a line of its own, as name: value.",
@@ -98,7 +99,8 @@ locals {
       local.size[name] != null || try(entry.size, null) == null ? "" :
       "size needs a binary unit and no fraction of a byte, as in 512MiB or 1.5GiB.",
       local.rate[name] != null || try(entry.rate, null) == null ? "" : "rate needs a binary unit, as in 200KiB.",
-      local.keep[name] != null || try(entry.keep, null) == null ? "" : "keep must be a duration such as 12h or 3d.",
+      local.keep[name] != null || try(entry.keep, null) == null ? "" :
+      "keep must be a duration such as 12h or 3d. For no time limit, remove keep, and write config: { retention.ms: -1 }, or add that setting to an existing config.",
       can(regex("^\\s*\\d+\\s*m([^a-z]|$)", entry.keep)) ?
       "in keep, m could mean minutes or months. Write minutes as in 6min, and months as in 180d." : "",
 
