@@ -200,7 +200,7 @@ func removeWildcardDeny(t *testing.T, f *follower) ending {
 	f.ApplyConfig(allowed)
 	report := reportTo(f.Workspace)
 
-	f.provoke(denied, "remove these deny ACLs, and allow only those principals")
+	f.provoke(denied, "allow only those principals, and then remove these deny ACLs")
 	report.take().Contains(t, "Revokes access for all principals")
 	f.Converge(denied)
 	f.ApplyConfig(allowed).Omits(t, "Warning")

@@ -22,8 +22,9 @@ func (c Checker) rejectUnbounded(caller *booking) problem.Problem {
 		Severity: c.Enforcement.severity(), At: settingOf(caller), Title: titleUnbounded, Bypass: howToOverride,
 	}.OfWholePlan()
 	if !c.Repeats.Claim(c.Subject, found) {
-		found.Brief = fmt.Sprintf("Topic %q has no size limit either. Give it one that is above what its largest "+
-			"partition has to keep. %s", caller.topic.name, problem.SeeOtherError)
+		found.Brief = fmt.Sprintf("Topic %q has no size limit either. Set its retention.bytes, or its "+
+			"local.retention.bytes if it is tiered, to more than its largest partition has to keep. %s",
+			caller.topic.name, problem.SeeOtherError)
 		return found
 	}
 
