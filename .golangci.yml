@@ -22,6 +22,7 @@ linters:
     - durationcheck
     - errcheck
     - exhaustive
+    - forbidigo
     - forcetypeassert
     - gocognit
     - godoclint
@@ -50,7 +51,10 @@ linters:
   settings:
     exhaustive:
       default-signifies-exhaustive: true
-    gocognit:
+    forbidigo:
+      forbid:
+        - pattern: ^testing\.Short$
+          msg: use testenv.SkipShort, because the slow pass of .ci/run only runs the tests that it has skipped
       min-complexity: 20
     godoclint:
       default: basic

@@ -13,20 +13,21 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 )
 
 // These are the numbers of clusters with and without -short. They are fixed, because the reference states the result.
 const fewClusters, allClusters = 18, 360
 
-// Whole clusters with ordinary settings are played for a year. If the provider counts the fullest disk at exactly 85%,
-// steady traffic must never fill a disk, and hardly any cluster may stay below 80%.
 func TestWholeClusters_PeakWhereTheyCount(t *testing.T) {
 	t.Parallel()
-	clusters := uint64(allClusters)
-	if testing.Short() {
-		clusters = fewClusters
-	}
+	playClusters(t, fewClusters)
+}
 
+// playClusters plays whole clusters with ordinary settings for a year, and returns their peaks. If the provider counts
+// the fullest disk at exactly 85%, steady traffic must never fill a disk, and hardly any cluster may stay below 80%.
+func playClusters(t *testing.T, clusters uint64) map[trafficShape][]float64 {
+	t.Helper()
 	peaks := map[trafficShape][]float64{}
 	var overcounted uint64
 	for seed := range clusters {
@@ -46,10 +47,14 @@ func TestWholeClusters_PeakWhereTheyCount(t *testing.T) {
 	if overcounted > clusters*2/100 {
 		t.Error("more than 2% of the clusters peak below 80%")
 	}
+	return peaks
+}
 
-	if testing.Short() {
-		return
-	}
+func TestWholeClusters_MatchTheReference(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	peaks := playClusters(t, allClusters)
+
 	expectInReference(t, fmt.Sprint(allClusters, " clusters"))
 	for _, shape := range trafficShapes[1:] {
 		expectInReference(t,

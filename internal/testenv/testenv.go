@@ -13,7 +13,7 @@ import (
 // SkipShort skips a slow test under -short.
 func SkipShort(tb testing.TB) {
 	tb.Helper()
-	if testing.Short() {
+	if testing.Short() { //nolint:forbidigo // .ci/report.go recognizes this skip
 		tb.Skip("this test is too slow for -short; make test-slow runs it")
 	}
 }
