@@ -54,7 +54,7 @@ func TestRealDocs_EndingTieringLosesNoRecords(t *testing.T) {
 	// The youngest record is six hours old, so three are within the local day.
 	w.Converge(example)
 	write(kafkatest.Every(6*time.Hour, oldRecords+1)[:oldRecords])
-	c.awaitDeletion("orders", oldRecords-3)
+	c.awaitDeletion("orders", oldRecords-3, 4*recordBytes)
 
 	// Step 1 needs room for the whole retention.
 	c.Relay.SetDisks(10*mebibyte, 0)

@@ -221,10 +221,16 @@ func (c realCluster) alter(topic string, change kafkatest.RealChange) {
 	c.do(func(ctx context.Context) error { return c.client.Alter(ctx, topic, change) })
 }
 
-// awaitDeletion waits until retention has deleted the first partition's records before an offset.
-func (c realCluster) awaitDeletion(topic string, offset int64) {
+// awaitDeletion waits until every partition has lost its records before an offset. Followers delete on their own, and
+// can have other segments than their leader, so it also waits until no replica has more than bytesLeft.
+func (c realCluster) awaitDeletion(topic string, offset, bytesLeft int64) {
 	c.t.Helper()
-	c.AwaitOffsets(c.t, topic, 0, func(o kafkatest.Offsets) bool { return o.EarliestLocal >= offset })
+	for partition := range must(c.client.Replicas(c.t.Context(), topic)) {
+		c.AwaitOffsets(c.t, topic, int32(partition), func(o kafkatest.Offsets) bool {
+			return o.EarliestLocal >= offset || o.Latest == 0 // some tests only write to one partition
+		})
+	}
+	c.AwaitSize(c.t, topic, bytesLeft)
 }
 
 func hourly(hours int) []time.Duration { return kafkatest.Every(time.Hour, hours) }

@@ -39,7 +39,7 @@ func TestRealStorageLimit_SizeLimitIsRaisedTwiceInADay(t *testing.T) {
 		settings: map[string]string{"retention.bytes": fmt.Sprint(2 * mebibyte)},
 		ages:     kafkatest.Every(time.Hour/10, 130),
 	})
-	c.awaitDeletion("t", 1)
+	c.awaitDeletion("t", 1, 3*mebibyte) // the size limit and a segment
 	w.Write(limited(2 * mebibyte))
 	importTopic(w, "t")
 	w.Converge(limited(4 * mebibyte))

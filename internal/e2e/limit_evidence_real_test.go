@@ -67,9 +67,7 @@ func TestRealEvidence_RaisedRetentionHidesNoGrowth(t *testing.T) {
 	c.write(history{name: "other", partitions: 3, retention: 6 * time.Hour, perDay: 40, ages: hourly(12)})
 
 	// A partition that still has its first record is less than a day old, so its measured rate would be zero.
-	for partition := range int32(3) {
-		c.AwaitOffsets(t, "other", partition, func(o kafkatest.Offsets) bool { return o.EarliestLocal >= 6 })
-	}
+	c.awaitDeletion("other", 6, 7*mebibyte/2) // six records of 569 KiB remain
 
 	c.keep("other", 3*oneDay)
 	w.ExpectError(weekOf(16), titleLimit, "would fill broker")
@@ -87,7 +85,7 @@ func TestRealEvidence_LoadThatHasEndedIsNoRate(t *testing.T) {
 		name: "other", partitions: 1, retention: 3 * oneDay, perDay: 12,
 		ages: append([]time.Duration{7 * oneDay, 7 * oneDay}, ages...),
 	})
-	c.awaitDeletion("other", 2)
+	c.awaitDeletion("other", 2, 61*mebibyte/2) // 60 records of 512 KiB remain, with their headers
 
 	w.ExpectPlan(weekOf(1))
 }
@@ -111,7 +109,7 @@ func TestRealEvidence_FollowerWithOneLargeSegmentIsNoTraffic(t *testing.T) {
 	w.Header = plainKafka(c)
 	w.ApplyConfig(kept(2, 7*oneDay, ""))
 	w.ApplyConfig(kept(2, oneDay, ""))
-	c.awaitDeletion("t", 118)
+	c.AwaitOffsets(t, "t", 0, func(o kafkatest.Offsets) bool { return o.EarliestLocal >= 118 })
 
 	w.Write(kept(2, oneDay, "") + `data "kafkastorage_topic" "t" { name = "t" }`)
 	w.Apply(tftest.Success)

@@ -88,14 +88,10 @@ func (c watched) keepsLocally(retention time.Duration) watched {
 	return c.with("remote.storage.enable", true).with("local.retention.ms", retention.Milliseconds())
 }
 
-// loses waits until the brokers have deleted an amount.
+// loses waits until every replica has deleted an amount, which must be all that the topic has got.
 func (c watched) loses(amount float64) watched {
 	c.t.Helper()
-	for partition := range int32(3) {
-		c.AwaitOffsets(c.t, "watched", partition, func(o kafkatest.Offsets) bool {
-			return o.EarliestLocal >= int64(amount*watchedRecordsPerPercent)
-		})
-	}
+	c.awaitDeletion("watched", int64(amount*watchedRecordsPerPercent), 0)
 	return c
 }
 
@@ -111,7 +107,9 @@ func (c watched) isEmptied() watched {
 		_, err = admin.DeleteRecords(ctx, ends.Offsets())
 		return err
 	})
-	return c.loses(1.0 / watchedRecordsPerPercent)
+
+	c.awaitDeletion("watched", 1, mebibyte) // the active segment stays
+	return c
 }
 
 func (c watched) stopsUploading() watched {

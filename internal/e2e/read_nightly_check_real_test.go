@@ -106,7 +106,7 @@ func TestRealNightlyCheck_NamesTheCureForAFutureTimestamp(t *testing.T) {
 		problems.Contains(t, `"stuck"`, "in the future", "(retention.bytes)")
 
 		c.alter("stuck", kafkatest.RealChange{Set: map[string]string{"retention.bytes": fmt.Sprint(7 * mebibyte)}})
-		c.awaitDeletion("stuck", 20*24)
+		c.awaitDeletion("stuck", 20*24, 8*mebibyte) // the size limit and a segment
 		if _, problems := nightly(w); problems.Text != "[]" {
 			t.Errorf("after the cure: %s", problems.Text)
 		}

@@ -168,6 +168,26 @@ func (r *Real) AwaitOffsets(tb testing.TB, topic string, partition int32, met fu
 	return last
 }
 
+// AwaitSize waits until no replica of a topic stores more than some bytes.
+func (r *Real) AwaitSize(tb testing.TB, topic string, bytes int64) {
+	tb.Helper()
+	admin := r.Admin(tb)
+
+	var largest int64
+	if err := poll(tieringTimeout, func() (bool, error) {
+		dirs, err := admin.DescribeAllLogDirs(tb.Context(), nil)
+		largest = 0
+		dirs.Each(func(dir kadm.DescribedLogDir) {
+			for _, replica := range dir.Topics[topic] {
+				largest = max(largest, replica.Size)
+			}
+		})
+		return err == nil && largest <= bytes, err
+	}); err != nil {
+		tb.Fatalf("kafkatest: a replica of %s has %d bytes, want at most %d: %v", topic, largest, bytes, err)
+	}
+}
+
 // Produce writes records of the given size to a topic's first partition, one per batch.
 func (r *Real) Produce(tb testing.TB, topic string, records, size int) {
 	tb.Helper()
