@@ -19,7 +19,8 @@ BINARY = terraform-provider-kafkastorage_v$(VERSION)$(shell go env GOEXE)
 
 # The same source and Go version give the same binary, so the checksum in a lock file is valid on other machines.
 # These settings are part of Go's cache key, so the other targets use them too, and compile nothing a second time.
-SHARE_BUILD := build install mirror demo sandbox bench fmt lint generate cover test testacc test-slow test-quick test-versions
+SHARE_BUILD := build install mirror demo sandbox bench fmt lint generate figures messages
+SHARE_BUILD += cover test testacc test-slow test-quick test-versions
 $(SHARE_BUILD): export CGO_ENABLED := 0
 $(SHARE_BUILD): export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 install mirror: flags := -buildvcs=false -ldflags '-s -w -X main.version=$(VERSION)'

@@ -1,6 +1,6 @@
 name: More random cases
 
-# The tests are seeded, so the same KAFKASTORAGE_CASES reproduces a failure.
+# The tests are seeded, so the same KAFKASTORAGE_CASES and RAPID_SEED reproduce a failure.
 on:
   schedule:
     - cron: "17 3 * * 6"
@@ -23,6 +23,7 @@ jobs:
           - { package: storagelimit, cases: 5000 } # without -short, the sweep always plays 20,000
     env:
       KAFKASTORAGE_CASES: ${{ matrix.cases }}
+      RAPID_SEED: ${{ github.run_number }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -31,4 +32,5 @@ jobs:
         with:
           go-version: 1.26.x
           check-latest: true
+      - run: echo "KAFKASTORAGE_CASES=$KAFKASTORAGE_CASES RAPID_SEED=$RAPID_SEED"
       - run: .ci/terraform any .ci/test -timeout 3h -skip TestDocs ./internal/${{ matrix.package }}

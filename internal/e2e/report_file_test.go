@@ -153,7 +153,7 @@ func TestReportFile_OnlySpeaksOfWhatWasPlanned(t *testing.T) {
 
 	report := file.take()
 	report.Contains(t, "**Fits.** 1 topic changes,", "If Terraform has stopped early")
-	report.Omits(t, "plan fits")
+	report.Omits(t, "Storage fits", "`b`") // no verdict covers the topic that was not planned
 }
 
 func TestReportFile_HasASectionForEachProvider(t *testing.T) {
