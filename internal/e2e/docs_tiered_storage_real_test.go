@@ -37,7 +37,10 @@ func TestRealDocs_EndingTieringLosesNoRecords(t *testing.T) {
 
 	example := blockWith(page, `"orders"`)
 	withoutCopying := strings.Replace(regexp.MustCompile(`.*"local\.retention\..*\n`).ReplaceAllString(example, ""),
-		tieredOn, tieredOn+"\n"+printed(`"remote.log.copy.disable" = true`), 1)
+		tieredOn, strings.Join([]string{
+			tieredOn, printed(`"remote.log.copy.disable" = true`),
+			printed(`"local.retention.ms" = -2`), printed(`"local.retention.bytes" = -2`),
+		}, "\n"), 1)
 	withoutTiering := strings.NewReplacer(
 		tieredOn, printed(`"remote.storage.enable" = false`),
 		"config = {", printed("delete_remote_data_on_disable = true")+"\nconfig = {",

@@ -30,6 +30,8 @@ func migrationInstructions() []instruction {
 		{name: "migrate a duplicate ACL", title: titleSameACL, follow: migrateDuplicateACL},
 		{name: "migrate a duplicate entry", title: titleSameACL, follow: migrateDuplicateEntry},
 		{name: "merge the ACLs of the old provider", follow: mergeOldACLs},
+		{name: "merge ACLs after the migration", follow: mergeMigratedACLs},
+		{name: "keep the password that the migration would change", follow: keepOldPassword},
 		{name: "tier and migrate a topic of the old provider", title: titleTwoOwners, follow: tierAndMigrate},
 		{name: "roll back before the apply", follow: rollBackBeforeApply},
 		{name: "roll back after later changes", follow: rollBackAfterChanges},
@@ -182,7 +184,7 @@ func migrateDuplicateACL(t *testing.T, f *follower) ending {
 	return ending{configuration: remaining, acls: readACLs("app", "a")}
 }
 
-func migrateDuplicateEntry(_ *testing.T, f *follower) ending {
+func migrateDuplicateEntry(t *testing.T, f *follower) ending {
 	const both, one = `for_each = { first = "a", second = "a" }`, `for_each = { second = "a" }`
 	migrated := func(entries string) string {
 		return tftest.Access("t", "User:app", entries+"\ntopics = { read = [each.value] }")
@@ -190,8 +192,9 @@ func migrateDuplicateEntry(_ *testing.T, f *follower) ending {
 	f.beginMigration(oldACL("t", "each.value", both))
 	f.provoke(migrated(both))
 
-	f.readManual(migrationGuide, "If the duplicate is an entry of a `for_each`, only delete that entry.")
-	f.ApplyConfig(migrated(one))
+	f.readManual(migrationGuide, "run `terraform state rm` on that entry of the `kafka_acl` instead, and then exclude")
+	f.state("rm", `kafka_acl.t["first"]`)
+	f.ApplyConfig(migrated(one)).Contains(t, onlyMoves)
 	return ending{configuration: migrated(one), acls: readACLs("app", "a")}
 }
 
@@ -213,6 +216,33 @@ func mergeOldACLs(t *testing.T, f *follower) ending {
 	f.Env["TF_VAR_consumes"] = `["kept"]`
 	f.Apply(tftest.Success)
 	return ending{configuration: merged, acls: readACLs("app", "kept")}
+}
+
+func mergeMigratedACLs(t *testing.T, f *follower) ending {
+	examples := blocksOf(docs(migrationGuide), "hcl")
+	const variables = "variable \"name\" { default = \"app\" }\nvariable \"consumes\" { default = [\"a\", \"b\"] }\n"
+	f.beginMigration(variables + examples[0])
+	f.ApplyConfig(variables+examples[1]).Contains(t, onlyMoves)
+
+	f.readManual(migrationGuide, "once the migration has been applied, the `kafkastorage_access`")
+	f.deleteFiles("migration.tf")
+	merged := variables + strings.Replace(examples[2], "kafka_acl", "kafkastorage_access", 1)
+	f.ApplyConfig(merged).Contains(t, "0 to destroy")
+	if n := f.fake.Requests()["DeleteACLs"]; n > 0 {
+		t.Errorf("the merge has sent %d deletions", n)
+	}
+	return ending{configuration: merged, acls: readACLs("app", "a", "b")}
+}
+
+func keepOldPassword(t *testing.T, f *follower) ending {
+	mistyped := atMigration
+	mistyped.password = "another"
+	f.beginMigration(atMigration.old())
+	f.ExpectPlan(mistyped.migrated(), "~ password", "1 to change")
+
+	f.readManual(migrationGuide, "| changes `password` or", "Use the old resource's value.")
+	f.ApplyConfig(atMigration.migrated()).Contains(t, onlyMoves)
+	return atMigration.endsWith(atMigration.migrated())
 }
 
 // The old provider first changes the topic beside the tiered storage resource.

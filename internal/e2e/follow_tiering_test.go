@@ -150,15 +150,25 @@ func removeTieringFromConfig(_ *testing.T, f *follower) ending {
 	return ending{configuration: topic("t", 1, "")}
 }
 
+const (
+	keepAllLocally = "set the local retention time and size to -2"
+	localLikeTotal = "\nlocal_retention_ms = -2\nlocal_retention_bytes = -2"
+)
+
+var stoppedCopying = map[string]string{
+	enableKey: "true", "remote.log.copy.disable": "true", localKey: "-2", "local.retention.bytes": "-2",
+}
+
 func stopCopyingInConfig(t *testing.T, f *follower) ending {
 	const setting = `"remote.log.copy.disable" = "true"`
 	f.ApplyConfig(tieredInConfig())
 	f.fill("t")
 
-	f.provoke(configured(`"remote.storage.enable" = false`), "remove the local retention", setting+" in config")
-	f.ApplyConfig(configured(tieredOn + ", " + setting))
-	expectOverrides(t, f.fake, "t", map[string]string{enableKey: "true", "remote.log.copy.disable": "true"})
-	return ending{configuration: configured(tieredOn + ", " + setting)}
+	f.provoke(configured(`"remote.storage.enable" = false`), keepAllLocally, setting+" in config")
+	stopped := configured(tieredOn + `, "local.retention.ms" = -2, "local.retention.bytes" = -2, ` + setting)
+	f.ApplyConfig(stopped)
+	expectOverrides(t, f.fake, "t", stoppedCopying)
+	return ending{configuration: stopped}
 }
 
 func stopCopyingInResource(t *testing.T, f *follower) ending {
@@ -167,10 +177,10 @@ func stopCopyingInResource(t *testing.T, f *follower) ending {
 	f.ApplyConfig(beside(tieredForAnHour))
 	f.fill("t")
 
-	f.provoke(beside("enabled = false"), "remove the local retention", argument+" in a "+tieredKind)
-	f.ApplyConfig(beside(argument))
-	expectOverrides(t, f.fake, "t", map[string]string{enableKey: "true", "remote.log.copy.disable": "true"})
-	return ending{configuration: beside(argument)}
+	f.provoke(beside("enabled = false"), keepAllLocally, argument+" in a "+tieredKind)
+	f.ApplyConfig(beside(argument + localLikeTotal))
+	expectOverrides(t, f.fake, "t", stoppedCopying)
+	return ending{configuration: beside(argument + localLikeTotal)}
 }
 
 // The topic is empty, as its remote tier is after step 2. TestRealDocs_EndingTieringLosesNoRecords has records.
@@ -178,9 +188,10 @@ func endTieringInResource(t *testing.T, f *follower) ending {
 	beside := func(body string) string { return topic("t", 1, "") + tiered(reference, body) }
 	f.ApplyConfig(beside(tieredForAnHour))
 
-	f.readManual("guides/tiered-storage.md", "set `copy_disabled = true` in step 1, and `enabled = false` in step 3")
-	ended := beside("copy_disabled = true\nenabled = false" + allowRemoteDeletion)
-	f.ApplyConfig(beside("copy_disabled = true"))
+	f.readManual("guides/tiered-storage.md", "set `copy_disabled = true`, `local_retention_ms = -2` and "+
+		"`local_retention_bytes = -2` in step 1, and `enabled = false` in step 3")
+	ended := beside("copy_disabled = true\nenabled = false" + localLikeTotal + allowRemoteDeletion)
+	f.ApplyConfig(beside("copy_disabled = true" + localLikeTotal))
 	f.ApplyConfig(ended).Omits(t, "Warning")
 	if enabled := f.fake.Overrides("t")[enableKey]; enabled != "false" {
 		t.Errorf("%s is %q", enableKey, enabled)

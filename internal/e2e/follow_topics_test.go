@@ -90,6 +90,9 @@ func topicInstructions() []instruction {
 		{name: "untaint after a warning", title: titleDeletesData, follow: untaintAfterWarning},
 		{name: "keep an imported topic that ignores changes", title: titleProtected, follow: keepImportedTopic},
 		{name: "recreate a protected topic", title: titleFewer, deletions: 1, follow: recreateProtectedTopic},
+		{name: "recreate a topic that ignores its protection", deletions: 1, follow: recreateIgnoringTopic},
+		{name: "stop managing protected topics", title: titleProtected, follow: stopManagingTopics},
+		{name: "adopt after a killed apply", title: titleExists, follow: adoptAfterKilledApply},
 		{name: "import and forget an internal topic", title: titleInternal, follow: importAndForgetInternalTopic},
 		{name: "forget a recreated topic", title: titleIdentityMismatch, follow: forgetRecreatedTopic},
 		{
@@ -175,6 +178,55 @@ func recreateProtectedTopic(t *testing.T, f *follower) ending {
 	f.ApplyConfig(topic("t", 1, ""))
 	f.ExpectError("", titleProtected)
 	return ending{configuration: topic("t", 1, "")}
+}
+
+func recreateIgnoringTopic(_ *testing.T, f *follower) ending {
+	const on, off = "deletion_protection = true", "deletion_protection = false"
+	const ignored = "\nlifecycle { ignore_changes = [deletion_protection] }"
+	f.ApplyConfig(topic("t", 2, on+ignored))
+
+	f.readManual("guides/data-loss.md", "first edit `ignore_changes` so that it no longer does",
+		"6. If you have edited `ignore_changes`, restore it only after that apply.")
+	f.ApplyConfig(topic("t", 2, off))
+	f.Taint(topicT)
+	f.ApplyConfig(topic("t", 1, off))
+	f.ApplyConfig(topic("t", 1, on))
+	f.ApplyConfig(topic("t", 1, on+ignored))
+
+	f.ExpectError("", titleProtected)
+	return ending{configuration: topic("t", 1, on+ignored)}
+}
+
+func stopManagingTopics(_ *testing.T, f *follower) ending {
+	const page = "resources/topic.md"
+	entries := func(names string) string { return topicAt("t", "${each.key}", 1, "for_each = toset("+names+")") }
+	f.Header = providerBlock(f.fake.Bootstrap(), "deletion_protection = true")
+	f.ApplyConfig(topic("orders", 1, "deletion_protection = true") + entries(`["a", "b"]`))
+	f.fill("orders", "a", "b")
+	f.provoke(entries(`["a"]`))
+
+	f.readManual(page, "replace its resource with a `removed` block, and run `terraform apply`",
+		"run `terraform state rm ADDRESS` instead, and exclude the entry")
+	f.state("rm", topicT+`["b"]`)
+	f.ApplyConfig(entries(`["a"]`) + blocksOf(docs(page), "hcl")[0])
+	return ending{configuration: entries(`["a"]`)}
+}
+
+// The apply has created two of three topics, and has saved none.
+func adoptAfterKilledApply(t *testing.T, f *follower) ending {
+	f.ApplyConfig(manyTopics("t", 2, ""))
+	f.fill("t0", "t1")
+	f.state("rm", topicT)
+	all := manyTopics("t", 3, "")
+
+	f.readManual("guides/pipelines.md", "every topic that the errors of the failed plan name",
+		"2. Set `KAFKASTORAGE_ADOPT_EXISTING=true`", "3. Apply, and then unset the variable.")
+	f.provoke(all, `Topic "t0"`, `Topic "t1"`).Omits(t, `Topic "t2"`)
+	f.Env["KAFKASTORAGE_ADOPT_EXISTING"] = "true"
+	f.ExpectPlan(all, "3 to add, 0 to change, 0 to destroy")
+	f.Apply(tftest.Success)
+	delete(f.Env, "KAFKASTORAGE_ADOPT_EXISTING")
+	return ending{configuration: all}
 }
 
 func importAndForgetInternalTopic(t *testing.T, f *follower) ending {

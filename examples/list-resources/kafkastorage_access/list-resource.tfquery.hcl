@@ -1,3 +1,5 @@
+# List blocks need Terraform 1.14 or later.
+
 list "kafkastorage_access" "all" {
   provider = kafkastorage
 

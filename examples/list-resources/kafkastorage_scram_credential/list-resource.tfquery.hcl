@@ -1,3 +1,5 @@
+# List blocks need Terraform 1.14 or later.
+
 list "kafkastorage_scram_credential" "all" {
   provider = kafkastorage
   limit    = 1000

@@ -1,3 +1,5 @@
+# List blocks need Terraform 1.14 or later.
+
 # Names only.
 list "kafkastorage_topic" "orders" {
   provider = kafkastorage
