@@ -201,7 +201,7 @@ func removeWildcardDeny(t *testing.T, f *follower) ending {
 	report := reportTo(f.Workspace)
 
 	f.provoke(denied, "allow only those principals, and then remove these deny ACLs")
-	report.take().Contains(t, "Revokes access for all principals")
+	report.take().Contains(t, "Revokes access for `User:*`")
 	f.Converge(denied)
 	f.ApplyConfig(allowed).Omits(t, "Warning")
 	return ending{configuration: allowed, acls: readACLs("app", "t")}

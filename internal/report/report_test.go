@@ -188,11 +188,11 @@ func TestMarkdown_WildcardIsNotOnePrincipal(t *testing.T) {
 	both := []report.Account{acls("User:*", report.Revokes), acls("User:app", report.Revokes)}
 
 	for want, accounts := range map[string][]report.Account{
-		"**Revokes access for all principals (`User:*`).**":    {acls("User:*", report.Revokes)},
-		"**May revoke access for all principals (`User:*`).**": {acls("User:*", report.MayRevoke)},
-		"**The ACLs of `User:*` change.**":                     {acls("User:*", report.KeepsAccess)},
-		"(`User:*`), and revokes access for 1 principal.**":    both,
-		"ACLs of 1 principal and the ACLs of `User:*` change.": both,
+		"**Revokes access for `User:*` (any principal).**":       {acls("User:*", report.Revokes)},
+		"**May revoke access for `User:*` (any principal).**":    {acls("User:*", report.MayRevoke)},
+		"**The ACLs of `User:*` change.**":                       {acls("User:*", report.KeepsAccess)},
+		"(any principal), and revokes access for 1 principal.**": both,
+		"ACLs of 1 principal and the ACLs of `User:*` change.":   both,
 	} {
 		if got := render(report.Plan{Accounts: accounts, SeesResources: true}); !strings.Contains(got, want) {
 			t.Errorf("%s\nwant: %s", got, want)

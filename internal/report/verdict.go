@@ -78,7 +78,7 @@ func (p Plan) describeHarm() string {
 		return t.IsDeleted && t.Loss.IsChecked && !t.Loss.IsPossible
 	}), 0, "empty topic")
 
-	forEveryone := " access for all principals (" + code(access.AnyPrincipal) + ")"
+	forEveryone := " access for " + code(access.AnyPrincipal) + " (any principal)"
 	switch p.revocationForEveryone() {
 	case Revokes:
 		parts = append(parts, p.does("revoke")+forEveryone)

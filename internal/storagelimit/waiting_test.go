@@ -98,7 +98,8 @@ func TestCheck_MessagesWaitForThePlan(t *testing.T) {
 		cluster       *fixture
 		settings      storagelimit.Settings
 		interruptedAt time.Duration
-		want, omits   string
+		want, omits   string // in the last message
+		before        string // in the message before it, if there is one
 	}{
 		"a worst case of 330 + 150 + 120 MiB": {
 			walk: walk{chains: []proposals{{warns}, {mayStore("b", 150)}, {mayStore("c", 120)}}}, want: "to 200%",
@@ -122,11 +123,15 @@ func TestCheck_MessagesWaitForThePlan(t *testing.T) {
 		},
 		"an error that is not enforced counts as much": {
 			walk:     walk{chains: []proposals{{warns, c, d}, {fails}}},
-			settings: lenient, want: "4 changed topics counted",
+			settings: lenient, before: "In the worst case", want: "4 changed topics counted",
 		},
 		"an error counts the dependents of a raised rate": {
 			walk:    walk{chains: []proposals{{raisesRate(mibPerDay(40)), c, d}, {fails}}},
 			cluster: small().with("t", timed(7), 0, 0), want: "4 changed topics counted",
+		},
+		"a first size limit is not blamed for a rejected topic": {
+			walk:    walk{chains: []proposals{{firstLimit("a", 250)}, {mayStore("new", 250)}}},
+			cluster: sharingADisk(), settings: roomyBudget, want: `"new" would fill broker 0 to 84%`,
 		},
 		"first size limits of 250 + 200 MiB": {
 			walk:    walk{chains: []proposals{{firstLimit("a", 250)}, {firstLimit("b", 200)}}},
@@ -141,6 +146,12 @@ func TestCheck_MessagesWaitForThePlan(t *testing.T) {
 
 				shown := test.play(ctx, cmp.Or(test.cluster, small()), cmp.Or(test.settings, measured))
 
+				if test.before != "" {
+					if len(shown) == 0 || !strings.Contains(shown[0].Detail, test.before) {
+						t.Fatalf("want a first message with %q, got %+v", test.before, shown)
+					}
+					shown = shown[1:]
+				}
 				if len(shown) != 1 || !strings.Contains(shown[0].Detail, test.want) {
 					t.Fatalf("want one message with %q, got %+v", test.want, shown)
 				}
