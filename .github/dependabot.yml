@@ -7,8 +7,6 @@ updates:
     groups:
       go:
         patterns: ['*']
-        # go.mod holds franz-go back, and a newer kadm or kfake would raise it too.
-        exclude-patterns: ['github.com/twmb/franz-go*']
   - package-ecosystem: github-actions
     directory: /
     schedule:

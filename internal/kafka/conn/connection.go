@@ -69,8 +69,6 @@ func New(config Config) (*Connection, error) {
 		kgo.RequestTimeoutOverhead(min(max(100*time.Millisecond, config.RequestTimeout/3), 15*time.Minute)),
 		kgo.RetryBackoffFn(backoff),
 		kgo.RequestRetries(libraryRetries),
-		// Load balancers may close a connection at any time.
-		kgo.AlwaysRetryEOF(),
 		kgo.DisableClientMetrics(),
 		kgo.WithHooks(&dialer.failure, &c.lost, &c.throttles, &c.turnedAway, &c.silent, c.log),
 		kgo.WithLogger(c.log),
