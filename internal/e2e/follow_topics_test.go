@@ -168,7 +168,7 @@ func recreateProtectedTopic(t *testing.T, f *follower) ending {
 	f.fill("other")
 
 	f.provoke(topic("t", 1, ""), "apply deletion_protection = false on the topic, with partitions = 2. 2. Stop",
-		"3. Run terraform taint ADDRESS", "4. Restore deletion_protection")
+		"3. Taint the topic", "4. Restore deletion_protection")
 	f.readManual("guides/data-loss.md",
 		"set `deletion_protection = false` on it, and apply. Do not lower `partitions` yet.",
 		"Run `terraform taint ADDRESS`, and lower `partitions`.", "Restore `deletion_protection`, and apply again.")

@@ -66,7 +66,8 @@ func TestRealTopic_ProducerCreatesATaintedTopicAgain(t *testing.T) {
 			w.Converge(topicAt("t", test.name, 6, body) + `resource "terraform_data" "producer" {}`)
 
 			fewer := topicAt("t", test.name, test.partitions, body) + producesDuringReplacement(c, test.name)
-			runAdvised(w, w.ExpectError(fewer, "Partition count cannot be decreased", "stop its clients"), "taint")
+			runAdvised(w, w.ExpectError(fewer, "Partition count cannot be decreased",
+				"Stop the topic's clients"), "taint")
 
 			failed := w.Apply(tftest.Failure)
 			failed.Contains(t, "Error: Topic already exists", "auto.create.topics.enable", "Stop its clients")

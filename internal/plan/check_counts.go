@@ -56,7 +56,8 @@ func checkPartitions(change Change) []problem.Problem {
 			"1. If the topic or the provider has deletion_protection, apply deletion_protection = false on the "+
 			"topic, with partitions = %[3]d.\n"+
 			"2. Stop the topic's clients, which could create it again with the cluster's defaults.\n"+
-			"3. Run terraform taint ADDRESS (-replace fails with this error), and apply the lower partition count.\n"+
+			"3. Taint the topic (-replace fails with this error), and then apply the lower partition count:\n"+
+			"  terraform taint ADDRESS\n"+
 			"4. Restore deletion_protection if you have changed it, and apply again.",
 		name, units.Count(current, "partition"), current)}
 }
