@@ -90,9 +90,7 @@ func (a *Authorizer) ResourceNames(ctx context.Context, kind access.Type) []stri
 	switch kind {
 	case access.Topics:
 		names, _ = a.topics.get(func() ([]string, error) {
-			// Asking for the operations bypasses the library's cache. [Usage.Logs] empties that cache, which then still
-			// counts as a fresh list of all topics (franz-go v1.22.4).
-			topics, err := admin.ListTopics(kadm.WithAuthorizedOps(ctx))
+			topics, err := admin.ListTopics(ctx)
 			return topics.Names(), err
 		})
 	case access.Groups:
