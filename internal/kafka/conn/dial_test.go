@@ -12,6 +12,7 @@ import (
 	"io"
 	"net"
 	"os"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -68,6 +69,31 @@ func TestConnectError_NamesTheProblem(t *testing.T) {
 	failed := d.connectError("10.0.0.1:9092", syscall.ECONNREFUSED)
 	if failed.Setting != "" || !strings.Contains(failed.Fix, "advertised.listeners") {
 		t.Errorf("%+v", failed)
+	}
+}
+
+func TestConnectError_BlamesOnlyWhatHasNotWorked(t *testing.T) {
+	const bootstrap, advertised = "b1:9092", "b2:9092"
+	for name, test := range map[string]struct {
+		server                   string
+		hasBootstrapped, reached bool
+		want                     []string
+	}{
+		"nothing has worked":            {bootstrap, false, false, []string{"tls.enabled"}},
+		"this address has worked":       {bootstrap, true, false, []string{"load balancer"}},
+		"only the bootstrap has worked": {advertised, true, false, []string{"load balancer", "advertised.listeners"}},
+		"a broker has been reached":     {advertised, true, true, []string{"load balancer"}},
+	} {
+		d := &dialer{config: Config{Servers: []string{bootstrap}}, tls: &tls.Config{}}
+		d.hasBootstrapped.Store(test.hasBootstrapped)
+		d.failure.reached.Store(test.reached)
+
+		failed := d.connectError(test.server, io.EOF)
+		for _, cause := range []string{"tls.enabled", "load balancer", "advertised.listeners"} {
+			if strings.Contains(failed.Setting+failed.Fix, cause) != slices.Contains(test.want, cause) {
+				t.Errorf("%s: want only %q in %+v", name, test.want, failed.Problem)
+			}
+		}
 	}
 }
 

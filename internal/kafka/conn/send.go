@@ -78,7 +78,7 @@ func (c *Connection) Send(ctx context.Context, request kmsg.Request) (kmsg.Respo
 			failed.Broker = BrokerName(shard.Meta)
 		}
 
-		var connect *ConnectError // until a broker has been reached, give up as early as when bootstrapping
+		var connect *ConnectError // until a broker has been reached, each kind of failure has its own time limit
 		reached := c.dialer.failure.reached.Load()
 		exhausted := !reached && errors.As(failed, &connect) && c.retriesExhausted(connect, began)
 		if exhausted || IsFinal(failed) {
@@ -87,7 +87,7 @@ func (c *Connection) Send(ctx context.Context, request kmsg.Request) (kmsg.Respo
 
 		_, needsController := request.(kmsg.AdminRequest)
 		if errors.Is(shard.Err, errSilent) && !needsController {
-			return Retriable(failed) // the library gives up if it draws the same broker twice
+			return Retriable(failed) // the library may have drawn no other broker
 		}
 
 		c.refreshBrokers(all)
