@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafka/conn"
@@ -176,6 +177,15 @@ func IsUndecided(err error) bool {
 // isCancelled reports whether the caller canceled the request, which implies nothing about the cluster.
 func isCancelled(err error) bool {
 	return errors.Is(err, context.Canceled)
+}
+
+// isUnanswered reports whether a listing has failed as a whole, instead of only on some brokers.
+func isUnanswered(err error) bool {
+	var shards *kadm.ShardErrors
+	if errors.As(err, &shards) {
+		return shards.AllFailed
+	}
+	return err != nil
 }
 
 // isRetriable reports whether the same request may succeed later.

@@ -259,7 +259,7 @@ func TestClient_CrashedBrokersHideNoOtherDisk(t *testing.T) {
 	})
 }
 
-// The client library does not repeat a request whose connection is refused.
+// The only broker refuses two connections, so the client library has no other one to ask for the leader.
 func TestClient_RepeatsAReadAfterARefusedConnection(t *testing.T) {
 	t.Parallel()
 	inVirtualTime(t, kafkatest.FakeOptions{Brokers: 1}, func(t *testing.T, fake *kafkatest.Fake) {

@@ -6,7 +6,8 @@
 //
 // A request that any broker can serve goes through [Connection.Send], which fails over to another broker within the
 // request timeout. Reads that only certain brokers can answer, such as offsets and log directories, go through
-// [ReadDirect] instead. Both skip a broker that has been silent (silent.go).
+// [ReadDirect] instead. Both skip a broker that has been silent (silent.go), and the direct reads share one wait for a
+// broker that cannot be dialed (single_wait.go).
 //
 // An [*UnreachableError] means that no response arrived in time. If connecting failed, its cause is a [*ConnectError]
 // with advice for the user (dial.go). Error responses are left to the caller.

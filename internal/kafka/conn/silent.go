@@ -27,7 +27,8 @@ var localRequests = []kmsg.Key{
 }
 
 // silentBrokers disconnects from a broker that keeps a connection attempt or a local request waiting, and does not dial
-// it again. The client library would keep sending to such a broker, but moves on at once from one that it cannot dial.
+// it again. The client library would keep sending to such a broker. After a failed dial, it moves on at once if any
+// broker can answer, and [singleWait] keeps it from waiting for a leader or coordinator.
 type silentBrokers struct {
 	patience time.Duration
 	brokers  func() int // the number of brokers in the metadata
