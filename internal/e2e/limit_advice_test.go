@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
@@ -166,4 +167,19 @@ func TestAdvice_ShrinksSegmentsBeforeAnythingElse(t *testing.T) {
 		}
 		w.ExpectPlan(edits[0].String())
 	}
+}
+
+// Four partitions of 50 GiB hold 214,748,364,800 bytes. At 819,200 B/s, that is 262,144 seconds, or 72.8 hours.
+func TestAdvice_SaysWhatFewerPartitionsCost(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, tieredFake())
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 256 << 30})
+	w := tftest.WithProvider(t, providerBlock(fake.Bootstrap(), onDisks))
+	const week = `replication_factor = 3
+  throughput_bytes_per_second = 819200
+  config = { "retention.ms" = 604800000, "retention.bytes" = 53687091200 }`
+
+	w.ExpectError(topic("t", 16, week), titleLimit, "set partitions = 4, or", "applies to each partition",
+		"With 4 partitions and a total rate of 800.0 KiB/s, Kafka can delete records after 3 days.")
+	w.ExpectPlan(topic("t", 4, week), "1 to add")
 }

@@ -94,7 +94,12 @@ func (e excess) describeAmounts() string {
 	case e.on.judge() != exceeded:
 		return fmt.Sprintf("To make room for %s, %s.", missing, makeRoom)
 	}
-	return fmt.Sprintf("The plan must shrink by %s. Otherwise, %s.", missing, makeRoom)
+
+	text := fmt.Sprintf("The plan must shrink by %s. Otherwise, %s.", missing, makeRoom)
+	if e.on.isStorage() {
+		return text
+	}
+	return text + l.describeAnyPartitionCost(e.growers...)
 }
 
 // describeExcess returns the amount above the limit, and where it is.

@@ -21,9 +21,10 @@ import (
 func (l *Ledger) describeRemedy(r *remedy, on *constraint) string {
 	switch r.action {
 	case editTopic:
-		return fmt.Sprintf("To fit, change only %s: set %s.", nameTopics(r.topics), l.describeOptions(r.options))
+		return fmt.Sprintf("To fit, change only %s: set %s.", nameTopics(r.topics), l.describeOptions(r.options)) +
+			l.describePartitionCost(r)
 	case capTopics:
-		return "To fit, set " + l.describeCap(r) + "." + l.describeExceptions(r)
+		return "To fit, set " + l.describeCap(r) + "." + l.describeExceptions(r) + l.describePartitionCost(r)
 	case limitSizes:
 		return l.describeSizeLimits(r) + l.describeExceptions(r)
 	case undoChanges:
@@ -70,12 +71,16 @@ func (l *Ledger) describeFillTime(a assignment) string {
 	if a.dial != sizeDial || !l.projects() || perDay == 0 || keptMs >= retention.HorizonMs {
 		return ""
 	}
+	return ", which this rate fills in " + formatFillTime(keptMs)
+}
 
+// formatFillTime rounds down to minutes, or to hours from a day on.
+func formatFillTime(ms int64) string {
 	unit := int64(units.MinuteMs)
-	if keptMs >= units.DayMs {
+	if ms >= units.DayMs {
 		unit = units.HourMs
 	}
-	return ", which this rate fills in " + units.FormatDuration(max(keptMs-keptMs%unit, unit))
+	return units.FormatDuration(max(ms-ms%unit, unit))
 }
 
 // describeCap has one clause for each way to write the setting.

@@ -1,0 +1,105 @@
+// Copyright (c) The terraform-provider-kafkastorage Authors
+// SPDX-License-Identifier: MPL-2.0
+
+package storagelimit
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
+)
+
+// partitionCut is a topic for which a message suggests another number of partitions.
+type partitionCut struct {
+	booking    *booking
+	partitions int64
+}
+
+// partitionCuts returns the numbers of partitions in a remedy.
+func (r *remedy) partitionCuts() (cuts []partitionCut) {
+	for _, o := range r.options {
+		for _, a := range o.assignments {
+			if a.dial == partitionDial {
+				cuts = append(cuts, partitionCut{a.booking, a.value})
+			}
+		}
+	}
+
+	for _, p := range r.reverted {
+		if p.dial == partitionDial {
+			cuts = append(cuts, partitionCut{p.booking, p.today})
+		}
+	}
+	return cuts
+}
+
+func (r *remedy) cutsPartitionsOf(t *topic) bool {
+	return slices.ContainsFunc(r.partitionCuts(), func(cut partitionCut) bool { return cut.booking.topic == t })
+}
+
+// describePartitionCost follows a remedy. It is empty unless its numbers of partitions keep fewer records than planned.
+func (l *Ledger) describePartitionCost(r *remedy) string {
+	cuts := r.partitionCuts()
+	text := l.describeCuts(cuts)
+	if text == "" || len(cuts) > 1 {
+		return text
+	}
+
+	cut := cuts[0]
+	p := cut.booking.projection(l.cluster)
+	keptMs, isKnown := p.sizeLimitLasts(cut.partitions)
+	if !isKnown || keptMs >= retention.HorizonMs {
+		return text
+	}
+	return text + fmt.Sprintf(" With %s and a total rate of %s, Kafka can delete records after %s.",
+		units.Count(cut.partitions, "partition"), perSecond(p.total.Expected), formatFillTime(keptMs))
+}
+
+// describeAnyPartitionCost follows advice that names no number, so the reader may choose the lowest one.
+func (l *Ledger) describeAnyPartitionCost(topics ...*booking) string {
+	var cuts []partitionCut
+	for _, b := range topics {
+		cuts = append(cuts, partitionCut{b, max(b.topic.state.Partitions, 1)})
+	}
+	return l.describeCuts(cuts)
+}
+
+func (l *Ledger) describeCuts(cuts []partitionCut) string {
+	var losing []*booking
+	for _, cut := range cuts {
+		if cut.booking.projection(l.cluster).keepsLessWith(cut.partitions) {
+			losing = append(losing, cut.booking)
+		}
+	}
+	if len(losing) == 0 {
+		return ""
+	}
+
+	return fmt.Sprintf(" The size limit (retention.bytes) of %s applies to each partition, so fewer partitions can "+
+		"keep fewer records.", nameTopics(losing))
+}
+
+// keepsLessWith reports whether a number of partitions lets the size limit delete records that the planned number
+// keeps. A local size limit does not count, because the remote tier keeps those records.
+func (p projection) keepsLessWith(partitions int64) bool {
+	_, hasSizeLimit := p.with.Rules.RetentionBytes.Bounded()
+	if partitions >= p.with.Partitions || !hasSizeLimit || p.with.Cleanup.IgnoresSizeLimit {
+		return false
+	}
+
+	keptMs, isKnown := p.sizeLimitLasts(partitions)
+	return !isKnown || keptMs < retention.Never && p.with.Rules.RetentionMs.Exceeds(retention.AtMost(keptMs))
+}
+
+// sizeLimitLasts returns how long the topic's rate takes to fill the total size limit of some partitions.
+func (p projection) sizeLimitLasts(partitions int64) (ms int64, isKnown bool) {
+	if p.total.Expected == 0 {
+		return retention.Never, p.isKnown && p.total.High == 0 // in its first day, a busy topic only has a high rate
+	}
+
+	limit, _ := p.with.Rules.RetentionBytes.Bounded()
+	return saturating.MulDiv(saturating.Mul(limit, partitions), units.DayMs, p.total.Expected), p.isKnown
+}
