@@ -292,9 +292,36 @@ func randomLargeTopic(random *rand.Rand, platform string) sizedTopic {
 
 func TestSuggestions_NameTheUnitOfATinyCapacity(t *testing.T) {
 	t.Parallel()
-	w := limitedWorkspace(t, kafkatest.StartFake(t, tieredFake()), "event_streams", "capacity_bytes = 3000")
+	fake := kafkatest.StartFake(t, tieredFake())
+	w := limitedWorkspace(t, fake, "kafka", "capacity_bytes = 3000\naccounting = \"reserved\"")
 	const fix = "The unit of capacity_bytes is bytes. For 3000 GiB, set capacity_bytes = 3221225472000."
 
 	w.ExpectError(topic("t", 1, gibibyte), titleLimit, fix)
 	w.ExpectError(topic("t", 1, ""), titleUnbounded, fix)
+}
+
+// 90% of 2,048 GB is 1,716.6 GiB, and each compacted partition reserves 1 GiB.
+func TestSuggestions_CapacityOfEventStreamsIsDecimal(t *testing.T) {
+	t.Parallel()
+	const compacted = `config = { "cleanup.policy" = "compact" }`
+	fake, w := kafkatest.StartFake(t, kafkatest.EventStreamsFake()), tftest.NewWorkspace(t, "")
+
+	got := w.ExpectError(eventStreams(fake, 2048, "")+topic("t", 1, compacted), titleLimit, "For 2048 GB")
+	capacity := valuesIn(got.Flat())["capacity_bytes"]
+	tftest.Result{Text: docs("guides/event-streams.md")}.Contains(t, fmt.Sprintf("enter %d.", capacity))
+
+	w.ExpectPlan(eventStreams(fake, capacity, "")+topic("t", 1716, compacted), "1 to add")
+	w.ExpectError(eventStreams(fake, capacity, "")+topic("t", 1717, compacted), titleLimit)
+}
+
+func TestSuggestions_CapacityOfApsaraMQIsLeftToItsGuide(t *testing.T) {
+	t.Parallel()
+	const title = `"ApsaraMQ for Kafka"`
+	fake, w := kafkatest.StartFake(t, tieredFake()), tftest.NewWorkspace(t, "")
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40})
+	wanted := topic("orders", 3, "replication_factor = 1\nthroughput_bytes_per_second = 50000")
+
+	w.ExpectError(withQuota(fake, "apsaramq", 300, "")+wanted, titleLimit, "guide "+title).Omits(t, "capacity_bytes =")
+	tftest.Result{Text: docs("guides/apsaramq.md")}.Contains(t, "page_title: "+title, "a third of it on the Standard")
+	w.ExpectPlan(withQuota(fake, "apsaramq", 100_000_000_000, "")+wanted, "1 to add")
 }

@@ -34,9 +34,10 @@ var ApsaraMQ = Platform{
 		},
 	},
 
-	Reservation:  rawDisksWithoutTiers,
-	LimitPercent: defaultLimitPercent,
-	HasDisks:     true,
+	Reservation:   rawDisksWithoutTiers,
+	LimitPercent:  defaultLimitPercent,
+	CapacityGuide: apsaraTitle,
+	HasDisks:      true,
 	Storages: []Storage{
 		{
 			Name: "cloud", ReplicationFactor: 1,
@@ -71,10 +72,11 @@ var ApsaraMQServerless = Platform{
 		},
 	},
 
-	Reservation:  rawDisksWithoutTiers,
-	LimitPercent: defaultLimitPercent,
-	HasDisks:     true,
-	Storages:     []Storage{apsaraServerlessStorage},
+	Reservation:   rawDisksWithoutTiers,
+	LimitPercent:  defaultLimitPercent,
+	CapacityGuide: apsaraTitle,
+	HasDisks:      true,
+	Storages:      []Storage{apsaraServerlessStorage},
 }
 
 var (

@@ -43,9 +43,10 @@ var EventStreams = Platform{
 		LeastSuggested: map[string]int64{topicconfig.RetentionBytes: 11 * mib, topicconfig.RetentionMs: units.HourMs},
 	},
 
-	Reservation:   reservation.Rule{CompactedBytes: gib, IndexFiles: 2},
-	LimitPercent:  90,
-	HasSizeLimits: true,
+	Reservation:       reservation.Rule{CompactedBytes: gib, IndexFiles: 2},
+	LimitPercent:      90,
+	HasSizeLimits:     true,
+	SellsDecimalUnits: true,
 
 	Authorization: problem.IBMRoles,
 	InsteadOfACLs: "Use IBM Cloud IAM instead. The Reader role allows a service ID to consume, Writer to produce and " +

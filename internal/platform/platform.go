@@ -42,6 +42,10 @@ type Platform struct {
 	Reservation reservation.Rule
 	// LimitPercent is the default limit_percent.
 	LimitPercent int64
+	// SellsDecimalUnits is set if storage is bought in GB instead of GiB.
+	SellsDecimalUnits bool
+	// CapacityGuide is the title of the guide that explains capacity_bytes, if that depends on the edition.
+	CapacityGuide string
 	// HasDisks is set if storage runs out when the brokers' disks are full. HasSizeLimits is set if topics can have
 	// size-based retention, without which they reserve nothing.
 	HasDisks, HasSizeLimits bool

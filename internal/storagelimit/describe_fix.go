@@ -41,8 +41,16 @@ func correctCapacityUnit(l *Ledger) string {
 	if !l.settings.HasCapacity() || capacity >= topicconfig.MinSegmentBytes {
 		return ""
 	}
-	return fmt.Sprintf("The unit of capacity_bytes is bytes. For %d GiB, set capacity_bytes = %d.",
-		capacity, capacity<<30)
+
+	const unit = "The unit of capacity_bytes is bytes. "
+	switch p := l.cluster.Platform; {
+	case p.CapacityGuide != "":
+		return unit + fmt.Sprintf("The value depends on the instance's edition: see the provider's guide %q.",
+			p.CapacityGuide)
+	case p.SellsDecimalUnits:
+		return unit + fmt.Sprintf("For %d GB, set capacity_bytes = %d.", capacity, capacity*1_000_000_000)
+	}
+	return unit + fmt.Sprintf("For %d GiB, set capacity_bytes = %d.", capacity, capacity<<30)
 }
 
 // describeShare says what the topic of a remedy adds, unless the cause has said so.
