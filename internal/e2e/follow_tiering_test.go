@@ -37,6 +37,8 @@ func tieringInstructions() []instruction {
 		{name: "import a topic whose old type cannot be moved", title: titleExists, follow: importAfterRemovedBlock},
 		{name: "end tiering in the tiered storage resource", follow: endTieringInResource},
 		{name: "move tiered storage to another alias", follow: moveTieringToAnotherAlias},
+		{name: "leave a tiered topic uncompacted", title: titleCompacted, follow: leaveUncompacted},
+		{name: "leave a compacted topic untiered", title: titleCompacted, follow: leaveUntiered},
 	}
 }
 
@@ -209,4 +211,25 @@ func moveTieringToAnotherAlias(_ *testing.T, f *follower) ending {
 	f.ApplyConfig(elsewhere + movedBlock(tieredT, tieredKind+".u"))
 	f.expectTieredForAnHour("t")
 	return ending{configuration: elsewhere}
+}
+
+func leaveUncompacted(t *testing.T, f *follower) ending {
+	withPolicy := func(policy string) string {
+		return configured(tieredOn + `, "local.retention.ms" = 3600000, "cleanup.policy" = "` + policy + `"`)
+	}
+	f.ApplyConfig(tieredInConfig())
+	f.fill("t")
+
+	f.provoke(withPolicy("compact"), "Set cleanup.policy to delete.").Omits(t, "or remove")
+	f.ApplyConfig(withPolicy("delete"))
+	return ending{configuration: withPolicy("delete")}
+}
+
+func leaveUntiered(_ *testing.T, f *follower) ending {
+	const compact = `"cleanup.policy" = "compact"`
+	f.provoke(configured(compact+", "+tieredOn), "or remove remote.storage.enable.")
+	f.ApplyConfig(configured(compact))
+
+	f.provoke(configured(compact)+tiered(reference, tieredForAnHour), "or remove its kafkastorage_topic_tiered_storage")
+	return ending{configuration: configured(compact)}
 }

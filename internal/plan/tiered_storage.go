@@ -87,6 +87,7 @@ func (c *Cluster) CheckTieredStorage(name string, live State, topic *Change,
 
 	return c.checkSettings(topicconfig.Change{
 		Topic: name, Unknown: unknown, Changed: keysOf(tiers.Settings), MayDeleteRemote: tiers.MayDeleteRemote,
+		IsFromTierResource: true,
 	}, before, c.With(now, tiers.Settings))
 }
 

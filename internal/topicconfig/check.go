@@ -57,6 +57,8 @@ type Change struct {
 	// [Partitions]. If it is nil, all rules are checked.
 	Changed         map[string]bool
 	MayDeleteRemote bool // consent to lose the remote data
+	// IsFromTierResource is set if a tiered storage resource makes the change, instead of the topic's config.
+	IsFromTierResource bool
 	// LoadBefore and Load describe the topic before and after the change.
 	LoadBefore, Load Load
 }

@@ -94,6 +94,8 @@ var ruleCases = []struct {
 	{"Tiered topic cannot be compacted", []boundary{
 		{"", "tiered cleanup.policy=delete,compact", "cleanup.policy=compact"},
 		{"", "tiered cleanup.policy=compact inherited=cleanup.policy", "tiered"},
+		{"", "tiered -> tiered cleanup.policy=compact", "tiered -> tiered"},
+		{"", "tiered cleanup.policy=compact inherited=remote.storage.enable", "tiered"},
 	}},
 	{"Kafka 4.1 rejects an empty cleanup.policy", []boundary{
 		{"4.1", "tiered cleanup.policy=", "tiered"},
