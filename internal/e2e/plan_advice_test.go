@@ -22,6 +22,17 @@ func TestAdvice_AboutRetentionThatDiffersFromTheIntent(t *testing.T) {
 	w.ExpectPlan(configured(`"cleanup.policy" = ""`), "Warning: Empty cleanup.policy keeps all records")
 }
 
+func TestAdvice_AboutTombstoneRetentionWithoutCompaction(t *testing.T) {
+	t.Parallel()
+	const mistaken = `"delete.retention.ms" = 2592000000`
+	w := tftest.WithProvider(t, providerBlock(kafkatest.StartFake(t, tieredFake()).Bootstrap(), ""))
+
+	w.ApplyConfig(configured(mistaken)).Contains(t, "Warning: delete.retention.ms has no effect", "set retention.ms")
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
+	w.ExpectPlan(configured(mistaken+`, "flush.ms" = 5`)).Omits(t, "Warning")
+	w.ExpectPlan(configured(`"retention.ms" = 2592000000`)).Omits(t, "Warning")
+}
+
 // Before Kafka 2.3, metadata does not show that credentials are read-only.
 func TestAdvice_ForReadOnlyCredentialsOnKafka22(t *testing.T) {
 	t.Parallel()

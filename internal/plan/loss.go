@@ -11,8 +11,7 @@ import (
 )
 
 const (
-	// deleteRetentionMs protects tombstones from the log cleaner.
-	deleteRetentionMs = "delete.retention.ms"
+	// topicconfig.DeleteRetentionMs protects tombstones from the log cleaner.
 	// uncleanElection lets a replica become the leader although it lacks acknowledged records.
 	uncleanElection = "unclean.leader.election.enable"
 )
@@ -21,7 +20,7 @@ const (
 func LossSettings() []string {
 	return []string{
 		topicconfig.CleanupPolicy, topicconfig.RetentionMs, topicconfig.RetentionBytes, topicconfig.MinCompactionLagMs,
-		deleteRetentionMs, topicconfig.RemoteStorageEnable, uncleanElection,
+		topicconfig.DeleteRetentionMs, topicconfig.RemoteStorageEnable, uncleanElection,
 	}
 }
 
@@ -65,7 +64,7 @@ func (c *Cluster) Loss(name string, after State) (Loss, bool) {
 		ms:              tighter(oldRules.RetentionMs, newRules.RetentionMs),
 		bytes:           tighter(oldRules.RetentionBytes, newRules.RetentionBytes),
 		compacts:        newPolicy.Compact && !oldPolicy.Compact,
-		compactsSooner:  lowersLag(topicconfig.MinCompactionLagMs) || lowersLag(deleteRetentionMs),
+		compactsSooner:  lowersLag(topicconfig.MinCompactionLagMs) || lowersLag(topicconfig.DeleteRetentionMs),
 		disablesTiering: live.Settings.IsTiered() && !after.Settings.IsTiered(),
 	}
 
@@ -82,7 +81,7 @@ func (c *Cluster) Loss(name string, after State) (Loss, bool) {
 		topicconfig.RetentionMs:        l.byTime(),
 		topicconfig.RetentionBytes:     l.bySize(),
 		topicconfig.MinCompactionLagMs: lowersLag(topicconfig.MinCompactionLagMs),
-		deleteRetentionMs:              lowersLag(deleteRetentionMs),
+		topicconfig.DeleteRetentionMs:  lowersLag(topicconfig.DeleteRetentionMs),
 		uncleanElection:                electsUnclean,
 		// The remote tier applies retention even with an empty cleanup.policy.
 		topicconfig.RemoteStorageEnable: l.disablesTiering || startsRetention && !newPolicy.Delete,

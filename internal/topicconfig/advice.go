@@ -28,7 +28,7 @@ type advice struct {
 var adviceRules = []func(*check) *advice{
 	adviseLateDeletion, adviseIgnoredRetention, adviseIgnoredTierSetting, adviseManySegments, adviseLargeMessages,
 	adviseFullIndex, adviseNoLocalSavings, adviseShortLocalRetention, adviseInheritedInfiniteRetention,
-	adviseInheritedSizeLimit, adviseEarlyDeletion, adviseEmptyPolicy,
+	adviseInheritedSizeLimit, adviseEarlyDeletion, adviseEmptyPolicy, adviseTombstoneRetention,
 }
 
 // advise reports the effects that this change causes or worsens, unless the service forbids the setting that would
@@ -112,6 +112,30 @@ func adviseIgnoredRetention(c *check) *advice {
 		text: fmt.Sprintf("has %s, but retention deletes nothing with cleanup.policy = compact. Remove %s, or set "+
 			"cleanup.policy to \"compact,delete\" to delete old records even if they are the latest of their key.",
 			strings.Join(described, " and "), strings.Join(ignored, " and ")),
+	}
+}
+
+// adviseTombstoneRetention reports a delete.retention.ms that was probably taken for the retention of the delete
+// policy. A topic with a retention of its own, or with Kafka's default value, more likely has it from a template.
+func adviseTombstoneRetention(c *check) *advice {
+	policy, _ := c.policy()
+	ms, ok := c.number(DeleteRetentionMs)
+	if !ok || !c.Overridden[DeleteRetentionMs] || !policy.Delete || policy.Compact {
+		return nil
+	}
+
+	isSet := func(key string) bool { return c.Overridden[key] || c.Unknown[key] }
+	defaultMs, _ := KafkaDefaults().Integer(DeleteRetentionMs)
+	if ms == defaultMs || isSet(RetentionMs) || isSet(RetentionBytes) {
+		return nil
+	}
+
+	return &advice{
+		title: "delete.retention.ms has no effect without compaction", involved: keys{DeleteRetentionMs},
+		extent: float64(ms),
+		text: fmt.Sprintf("has %s, which only applies to the tombstones of compacted topics. This topic is not "+
+			"compacted, and has the cluster's default retention. Remove delete.retention.ms. To choose when Kafka "+
+			"deletes the topic's records, set retention.ms.", c.describe(DeleteRetentionMs)),
 	}
 }
 

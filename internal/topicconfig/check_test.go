@@ -67,6 +67,8 @@ func parseChange(text string) topicconfig.Change {
 
 const weekInOneGiB = "retention.ms=604800000 retention.bytes=1073741824 inherited=retention.bytes "
 
+const monthOfTombstones = "delete.retention.ms=2592000000 "
+
 // cluster builds a cluster with tiered storage from a string such as "msk 4.1" or "3.9 zk".
 func cluster(text string) topicconfig.Capabilities {
 	version, zooKeeper := strings.CutSuffix(text, " zk")
@@ -219,6 +221,19 @@ var ruleCases = []struct {
 		{"", "cleanup.policy=compact retention.ms=5", "cleanup.policy=compact retention.ms=-1"},
 		{"", "cleanup.policy=compact retention.bytes=5", "cleanup.policy=compact,delete retention.bytes=5"},
 		{"", "cleanup.policy=compact -> cleanup.policy=compact retention.ms=999999999", "cleanup.policy=compact"},
+	}},
+	{"delete.retention.ms has no effect without compaction", []boundary{
+		{"", monthOfTombstones, monthOfTombstones + "cleanup.policy=compact"},
+		{"", monthOfTombstones, monthOfTombstones + "cleanup.policy=compact,delete"},
+		{"", monthOfTombstones, monthOfTombstones + "retention.ms=604800000"},
+		{"", monthOfTombstones, monthOfTombstones + "retention.bytes=-1"},
+		{"", monthOfTombstones, monthOfTombstones + "inherited=delete.retention.ms"},
+		{"", monthOfTombstones, monthOfTombstones + "unknown=delete.retention.ms"},
+		{"", monthOfTombstones, monthOfTombstones + "unknown=retention.ms"},
+		{"", monthOfTombstones, monthOfTombstones + "unknown=retention.bytes"},
+		{"", monthOfTombstones, monthOfTombstones + "unknown=cleanup.policy"},
+		{"", "delete.retention.ms=3600000", "delete.retention.ms=86400000"},
+		{"", "-> " + monthOfTombstones, monthOfTombstones + "-> " + monthOfTombstones + "flush.ms=5"},
 	}},
 	{"Setting has no effect without tiered storage", []boundary{
 		{"", "local.retention.ms=3600000", "tiered local.retention.ms=3600000"},

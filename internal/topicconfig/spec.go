@@ -21,6 +21,7 @@ const (
 	IndexIntervalBytes = "index.interval.bytes"
 	MaxMessageBytes    = "max.message.bytes"
 	FileDeleteDelayMs  = "file.delete.delay.ms"
+	DeleteRetentionMs  = "delete.retention.ms"
 
 	MessageTimestampType       = "message.timestamp.type"
 	MessageTimestampAfterMaxMs = "message.timestamp.after.max.ms"
@@ -161,7 +162,7 @@ var specs = []Spec{
 		[]string{"compression.type"},
 	},
 	{"compression.zstd.level", Int, "3", Between(-131072, 22), []string{"compression.zstd.level"}},
-	{"delete.retention.ms", Long, "86400000", atLeast(0), []string{"log.cleaner.delete.retention.ms"}},
+	{DeleteRetentionMs, Long, "86400000", atLeast(0), []string{"log.cleaner.delete.retention.ms"}},
 	{"errors.deadletterqueue.group.enable", Bool, "false", unrestricted, nil},
 	{FileDeleteDelayMs, Long, "60000", atLeast(0), []string{"log.segment.delete.delay.ms"}},
 	{"flush.messages", Long, maxLong, atLeast(0), []string{"log.flush.interval.messages"}},
