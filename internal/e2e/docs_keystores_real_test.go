@@ -7,6 +7,7 @@ package e2e_test
 
 import (
 	"maps"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -18,9 +19,11 @@ import (
 
 // These commands turn the cluster's PEM files into those that a user brings.
 const (
-	makeKeystores = `
+	makeTruststore = `
 keytool -importcert -noprompt -file ca.pem -keystore "$TRUSTSTORE" -storetype "$FORMAT" \
   -storepass:env TRUSTSTORE_PASSWORD
+`
+	makeKeystores = makeTruststore + `
 openssl pkcs12 -export -in client.pem -inkey client.key -certfile ca.pem -name "$KEY_ALIAS" \
   -passout env:KEY_PASSWORD -out client.p12
 keytool -importkeystore -srckeystore client.p12 -srcstorepass:env KEY_PASSWORD \
@@ -71,5 +74,28 @@ func TestRealDocs_ConvertedKeystoresAuthenticate(t *testing.T) {
 				t.Error("the key is not encrypted")
 			}
 		})
+	}
+}
+
+func TestRealDocs_WrongTruststorePasswordIsShown(t *testing.T) {
+	testenv.SkipShort(t)
+	testenv.RequireTools(t, "keytool")
+	convert := commandsAfter(t, docs("guides/authentication.md"), "Convert the truststore")
+
+	for _, format := range []string{"JKS", "PKCS12"} {
+		term := terminal{tftest.NewWorkspace(t, "")}
+		maps.Copy(term.Env, map[string]string{
+			"FORMAT": format, "TRUSTSTORE": "trust", "TRUSTSTORE_PASSWORD": "pass-of-the truststore", "LC_ALL": "C",
+		})
+		term.WriteFiles(map[string]string{"ca.pem": must(kafkatest.NewAuthority("root")).PEM})
+		term.shell(tftest.Success, makeTruststore+"rm ca.pem")
+
+		term.Env["TRUSTSTORE_PASSWORD"] = wrongSecret
+		got := term.shell(tftest.Failure, convert)
+		got.Contains(t, "password was incorrect")
+		got.Omits(t, secrets...)
+		if _, err := os.Stat(filepath.Join(term.Dir, "ca.pem")); !os.IsNotExist(err) {
+			t.Errorf("%s: ca.pem is left behind: %v", format, err)
+		}
 	}
 }

@@ -160,6 +160,41 @@ func TestDocs_AnotherModuleCountsTheDeclaredRates(t *testing.T) {
 	w.Plan(tftest.NoChanges).Contains(t, "The service needs 50 GiB")
 }
 
+// The apply adds 60 compacted partitions of 1 GiB each, which leaves 30 of 90 GiB.
+func TestDocs_AnotherWorkspaceReadsTheAppliedTotals(t *testing.T) {
+	t.Parallel()
+	want := map[string]int64{
+		"peak_bytes": 60 << 30, "final_bytes": 60 << 30, "headroom_bytes": 30 << 30,
+		"live_bytes": 0, "reserved_percent": 0,
+	}
+	tftest.Result{Text: docs("data-sources/reserved_storage.md")}.Contains(t,
+		"export `peak_bytes`, `final_bytes` or `headroom_bytes`", "`live_bytes` and `reserved_percent` lack")
+
+	const compacted = `config = { "cleanup.policy" = "compact" }`
+	exporting := topic("t", 60, compacted) + dataBlock("planned_topics = { t = { partitions = 60, "+compacted+" } }")
+	var reading string
+	for name := range want {
+		exporting += fmt.Sprintf("output %q { value = data.kafkastorage_reserved_storage.all.%[1]s }\n", name)
+		reading += fmt.Sprintf("output %q { value = data.terraform_remote_state.topics.outputs.%[1]s }\n", name)
+	}
+
+	owner := tftest.WithProvider(t, eventStreams(kafkatest.StartFake(t, kafkatest.EventStreamsFake()), 100<<30, ""))
+	owner.ApplyConfig(exporting)
+
+	reader := tftest.NewWorkspace(t, "")
+	reader.ApplyConfig(reading + fmt.Sprintf(`data "terraform_remote_state" "topics" {
+  backend = "local"
+  config  = { path = %q }
+}`, filepath.Join(owner.Dir, "terraform.tfstate")))
+
+	got := reader.Outputs()
+	for name, value := range want {
+		if fmt.Sprint(got[name]) != fmt.Sprint(value) {
+			t.Errorf("%s is %v, want %d", name, got[name], value)
+		}
+	}
+}
+
 // At 50 MB/s, a week takes 27 TiB.
 func TestDocs_TopicsGetTheRateThatTheDataSourceCounts(t *testing.T) {
 	t.Parallel()
