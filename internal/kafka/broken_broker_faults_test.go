@@ -9,8 +9,10 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"os"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -138,6 +140,17 @@ func (c *brokenCluster) refuse() { c.failDials(connectionRefused) }
 
 func (c *brokenCluster) repair() { c.reroute(c.fake.Dial) }
 
+func (c *brokenCluster) switchOff() {
+	c.reroute(func(ctx context.Context, _, _ string) (net.Conn, error) {
+		select {
+		case <-time.After(time.Second): // until the network reports that nobody has the address
+			return nil, &net.OpError{Op: "dial", Err: os.NewSyscallError("connect", syscall.EHOSTUNREACH)}
+		case <-ctx.Done():
+			return nil, &net.OpError{Op: "dial", Err: ctx.Err()}
+		}
+	})
+}
+
 func (c *brokenCluster) hang() {
 	c.fake.Disturb(c.t, kafkatest.Disturbance{Broker: c.address, How: kafkatest.Ignore})
 }
@@ -199,6 +212,7 @@ var brokerFaults = []brokerFault{
 			return nil, &net.OpError{Op: "dial", Err: ctx.Err()}
 		})
 	}},
+	{name: "is switched off", begin: (*brokenCluster).switchOff},
 	{name: "hangs", begin: (*brokenCluster).hang},
 	{name: "closes", keepsClosing: true, begin: (*brokenCluster).closeConnections},
 	{name: "unknown name", begin: func(c *brokenCluster) {
