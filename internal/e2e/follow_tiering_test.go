@@ -230,6 +230,7 @@ func leaveUntiered(_ *testing.T, f *follower) ending {
 	f.provoke(configured(compact+", "+tieredOn), "or remove remote.storage.enable.")
 	f.ApplyConfig(configured(compact))
 
-	f.provoke(configured(compact)+tiered(reference, tieredForAnHour), "or remove its kafkastorage_topic_tiered_storage")
+	f.provoke(configured(compact)+tiered(reference, tieredForAnHour),
+		"remove the topic's kafkastorage_topic_tiered_storage resource")
 	return ending{configuration: configured(compact)}
 }

@@ -10,11 +10,8 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 )
 
-const (
-	// topicconfig.DeleteRetentionMs protects tombstones from the log cleaner.
-	// uncleanElection lets a replica become the leader although it lacks acknowledged records.
-	uncleanElection = "unclean.leader.election.enable"
-)
+// uncleanElection lets a replica become the leader although it lacks acknowledged records.
+const uncleanElection = "unclean.leader.election.enable"
 
 // LossSettings returns the settings whose change can delete records.
 func LossSettings() []string {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
@@ -54,8 +55,13 @@ func (l *Ledger) describePartitionCost(r *remedy) string {
 	if !isKnown || keptMs >= retention.HorizonMs {
 		return text
 	}
+
+	kept := formatFillTime(keptMs)
+	if keptMs < units.MinuteMs {
+		kept = "less than a minute"
+	}
 	return text + fmt.Sprintf(" With %s and a total rate of %s, Kafka can delete records after %s.",
-		units.Count(cut.partitions, "partition"), perSecond(p.total.Expected), formatFillTime(keptMs))
+		units.Count(cut.partitions, "partition"), perSecond(p.total.Expected), kept)
 }
 
 // describeAnyPartitionCost follows advice that names no number, so the reader may choose the lowest one.
@@ -78,8 +84,13 @@ func (l *Ledger) describeCuts(cuts []partitionCut) string {
 		return ""
 	}
 
-	return fmt.Sprintf(" The size limit (retention.bytes) of %s applies to each partition, so fewer partitions can "+
-		"keep fewer records.", nameTopics(losing))
+	limit := "inherited size limit"
+	setsLimit := func(b *booking) bool { return b.state.Overrides[topicconfig.RetentionBytes] != "" }
+	if slices.ContainsFunc(losing, setsLimit) {
+		limit = "size limit"
+	}
+	return fmt.Sprintf(" The %s (retention.bytes) of %s applies to each partition, so fewer partitions hold less data.",
+		limit, nameTopics(losing))
 }
 
 // keepsLessWith reports whether a number of partitions lets the size limit delete records that the planned number

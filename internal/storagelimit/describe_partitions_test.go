@@ -15,8 +15,8 @@ import (
 
 // costOf is the sentence about the topics that keep less with fewer partitions.
 func costOf(topics string) string {
-	return " The size limit (retention.bytes) of " + topics + " applies to each partition, so fewer partitions can " +
-		"keep fewer records."
+	return " The size limit (retention.bytes) of " + topics + " applies to each partition, so fewer partitions " +
+		"hold less data."
 }
 
 func expectLineEnd(t *testing.T, message, want string) {
@@ -44,7 +44,8 @@ func TestPartitionCost_OfOneNewTopic(t *testing.T) {
 	}{
 		"an unknown rate":           {month(limit), 0, cost},
 		"a known rate":              {month(limit), rate, eightDays},
-		"an inherited limit":        {inheriting, rate, eightDays},
+		"an inherited limit":        {inheriting, rate, strings.Replace(eightDays, "The", "The inherited", 1)},
+		"a few seconds":             {month(rate), rate, strings.Replace(eightDays, "8 days", "less than a minute", 1)},
 		"no time limit":             {topic(16, 1, unlimited, limit), rate, eightDays},
 		"more than a year":          {topic(16, 1, unlimited, 100*limit), rate, cost},
 		"compaction and deletion":   {month(limit, "cleanup.policy=compact,delete"), 0, cost},
@@ -90,9 +91,9 @@ func TestPartitionCost_FollowsEachSuggestionOfFewerPartitions(t *testing.T) {
 		"a measured rate": { // 40 MiB at 8 MiB a day
 			small().aged("t0", two, 4*mib, 2*day), partitions(4), wider, "Kafka can delete records after 5 days.",
 		},
-		"an idle topic":                      {small().idle("t0", two, mib), partitions(4), wider, "set partitions = 4."},
-		"a topic in its first day":           {small().aged("t0", two, 24*mib, 2*hour), partitions(4), wider, cost},
-		"a service that ignores size limits": {apsara, partitions(4), wider, "set partitions = 4."},
+		"an idle topic":            {small().idle("t0", two, mib), partitions(4), wider, "set partitions = 4."},
+		"a topic in its first day": {small().aged("t0", two, 24*mib, 2*hour), partitions(4), wider, cost},
+		"an ignored size limit":    {apsara, partitions(4), wider, "set partitions = 4."},
 		"a cap on topics with and without a limit": {
 			small(), partitions(12),
 			slices.Concat(several("t", 2, sized(6, 1, 1), 99), several("u", 1, topic(6, 1, day, unlimited), 0)),

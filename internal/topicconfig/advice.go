@@ -134,8 +134,8 @@ func adviseTombstoneRetention(c *check) *advice {
 		title: "delete.retention.ms has no effect without compaction", involved: keys{DeleteRetentionMs},
 		extent: float64(ms),
 		text: fmt.Sprintf("has %s, which only applies to the tombstones of compacted topics. This topic is not "+
-			"compacted, and has the cluster's default retention. Remove delete.retention.ms. To choose when Kafka "+
-			"deletes the topic's records, set retention.ms.", c.describe(DeleteRetentionMs)),
+			"compacted, and has the cluster's default retention. To choose when Kafka deletes its records, set "+
+			"retention.ms instead. To keep the default, remove delete.retention.ms.", c.describe(DeleteRetentionMs)),
 	}
 }
 
