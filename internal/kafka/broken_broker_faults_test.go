@@ -54,10 +54,11 @@ const (
 )
 
 // onBrokenCluster runs a test several times, on clusters whose brokers all still work. The client library seeds its
-// choice of brokers with the clock, so each run begins at another time.
+// choice of brokers with the clock, so each run begins at another time. In franz-go v1.22.5, these times make it draw
+// the broken broker for the metadata, and for the coordinators.
 func onBrokenCluster(t *testing.T, broken role, test func(*testing.T, *brokenCluster)) {
 	t.Helper()
-	for _, pause := range []time.Duration{0, time.Millisecond, 2 * time.Millisecond} {
+	for _, pause := range []time.Duration{0, time.Millisecond, 2 * time.Millisecond, 4 * time.Millisecond} {
 		inVirtualTime(t, kafkatest.FakeOptions{}, func(t *testing.T, fake *kafkatest.Fake) {
 			time.Sleep(pause)
 
