@@ -8,6 +8,7 @@ package e2e_test
 import (
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/kafkatest"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/testenv"
@@ -43,6 +44,47 @@ func TestRealUnhealthyBroker_CrashFailsNoPlan(t *testing.T) {
 		got := w.Plan(tftest.Changes)
 		got.Contains(t, titleUnresponsive)
 		got.Omits(t, "Write rates cannot be measured")
+	}
+}
+
+// The topic gets 2.4 MB a day, so 110 days on three replicas are 792 MB, or 264% of the budget. The cluster has Kafka's
+// default timeouts, and the provider has its own.
+func TestRealUnhealthyBroker_CrashLetsNoOversizedPlanPass(t *testing.T) {
+	testenv.SkipShort(t)
+	const documentedWait = 13500 * time.Millisecond
+
+	for name, choose := range map[string]func(*kafkatest.Separate, testing.TB) *kafkatest.SeparateNode{
+		"ordinary broker":   (*kafkatest.Separate).Follower,
+		"active controller": (*kafkatest.Separate).ActiveController,
+	} {
+		t.Run(name, func(t *testing.T) {
+			cluster := kafkatest.StartSeparate(t, kafkatest.RealOptions{Nodes: 3})
+			cluster.AwaitHealthy(t.Context(), t)
+			leader := choose(cluster, t)
+			cluster.CreateLedBy(t, "t", leader)
+			cluster.AwaitHealthy(t.Context(), t)
+			if err := kafkatest.WriteAged(t.Context(), cluster.Bootstrap(), "t", 100_000, hourly(72)); err != nil {
+				t.Fatal(err)
+			}
+
+			w := limitedWorkspace(t, cluster, "kafka",
+				"capacity_bytes = 300000000", "limit_percent = 100", `accounting = "measured"`)
+			w.ApplyConfig(topic("t", 1, ""))
+			w.ExpectError(configured(`"retention.ms" = 9504000000`), titleLimit)
+
+			leader.Kill()
+			killed, plan := time.Now(), w.Start("plan", "-no-color", "-input=false")
+			cluster.AwaitFailover(t, "t", leader)
+			failover, got := time.Since(killed), plan.Wait()
+			t.Logf("the failover took %v, and the plan ended with exit code %d", failover, got.Code)
+
+			// On a busy machine, Kafka itself can take longer than the wait. The manual then only promises a warning.
+			if failover <= documentedWait {
+				got.Contains(t, "Error: "+titleLimit)
+			} else if got.Code == tftest.Success {
+				got.Contains(t, "Warning: Topic growth is unknown")
+			}
+		})
 	}
 }
 

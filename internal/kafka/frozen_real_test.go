@@ -23,7 +23,9 @@ import (
 func TestRealClient_SurvivesAFrozenBroker(t *testing.T) {
 	testenv.SkipShort(t)
 	cluster := kafkatest.StartSeparate(t, kafkatest.RealOptions{
-		Nodes: 3, Config: map[string]string{"broker.session.timeout.ms": "2000"}, // shorter than one attempt
+		Nodes: 3,
+		// The failover is shorter than one attempt.
+		Config: map[string]string{"broker.session.timeout.ms": "2000", "broker.heartbeat.interval.ms": "500"},
 	})
 
 	cluster.AwaitHealthy(t.Context(), t)

@@ -21,7 +21,10 @@ import (
 // parallelism of ten. Nothing may fail, and no topic may be mistaken for someone else's.
 func TestRealClient_SurvivesARollingRestart(t *testing.T) {
 	testenv.SkipShort(t)
-	cluster := kafkatest.StartSeparate(t, kafkatest.RealOptions{Nodes: 3})
+	cluster := kafkatest.StartSeparate(t, kafkatest.RealOptions{
+		Nodes:  3,
+		Config: map[string]string{"broker.session.timeout.ms": "6000", "broker.heartbeat.interval.ms": "500"},
+	})
 	cluster.AwaitHealthy(t.Context(), t)
 	client := over(t, 30*time.Second, nil, strings.Split(cluster.Bootstrap(), ",")...)
 	if _, err := client.Cluster.Snapshot(deadline(t, time.Minute)); err != nil {

@@ -6,7 +6,6 @@ package kafkatest
 import (
 	"context"
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -32,12 +31,13 @@ type SeparateNode struct {
 	// Address is that of its plaintext listener.
 	Address string
 
+	id        int32
 	arguments []string
 	dir       string
 	process   *realProcess
 }
 
-// StartSeparate starts a [Separate] cluster for one test.
+// StartSeparate starts a [Separate] cluster for one test. Its failover takes as long as Kafka's does by default.
 func StartSeparate(tb testing.TB, opts RealOptions) *Separate {
 	tb.Helper()
 	testenv.RequireJava(tb)
@@ -46,14 +46,6 @@ func StartSeparate(tb testing.TB, opts RealOptions) *Separate {
 		tb.Fatalf("kafkatest: %v", err)
 	}
 
-	config := map[string]string{
-		// Detect a failed node within seconds.
-		"broker.session.timeout.ms":    "6000",
-		"broker.heartbeat.interval.ms": "500",
-	}
-
-	maps.Copy(config, opts.Config)
-	opts.Config = config
 	s := &Separate{Real: &Real{opts: opts, dir: tb.TempDir()}}
 	files, err := s.configure()
 	if err != nil {
@@ -63,7 +55,8 @@ func StartSeparate(tb testing.TB, opts RealOptions) *Separate {
 	cluster := clusterID()
 	var starts sync.WaitGroup // nodes start concurrently because each waits for the quorum
 	for i, file := range files {
-		node := &SeparateNode{Address: s.brokers[i], dir: filepath.Join(s.dir, fmt.Sprint("node-", i+1))}
+		id := int32(i + 1)
+		node := &SeparateNode{Address: s.brokers[i], id: id, dir: filepath.Join(s.dir, fmt.Sprint("node-", id))}
 		// Allow enough time for a controlled shutdown.
 		node.arguments = append([]string{"-Dkafkastorage.stop.seconds=10"},
 			javaArguments(classPath, opts, cluster, []string{file})...)
@@ -112,6 +105,54 @@ func (s *Separate) ActiveController(tb testing.TB) *SeparateNode {
 func (s *Separate) Follower(tb testing.TB) *SeparateNode {
 	tb.Helper()
 	return s.nodes[(slices.Index(s.nodes, s.ActiveController(tb))+1)%len(s.nodes)]
+}
+
+// CreateLedBy creates a topic with one partition, which has the given leader and a replica on every node.
+func (s *Separate) CreateLedBy(tb testing.TB, name string, leader *SeparateNode) {
+	tb.Helper()
+	replicas := []int32{leader.id}
+	for _, node := range s.nodes {
+		if node != leader {
+			replicas = append(replicas, node.id)
+		}
+	}
+
+	topic := kmsg.NewCreateTopicsRequestTopic()
+	topic.Topic, topic.NumPartitions, topic.ReplicationFactor = name, -1, -1
+	topic.ReplicaAssignment = []kmsg.CreateTopicsRequestTopicReplicaAssignment{{Replicas: replicas}}
+	request := kmsg.NewPtrCreateTopicsRequest()
+	request.Topics = append(request.Topics, topic)
+
+	response, err := request.RequestWith(tb.Context(), newClient(tb, s.brokers))
+	if err != nil || response.Topics[0].ErrorCode != 0 {
+		tb.Fatal(err, response)
+	}
+}
+
+// AwaitFailover waits until all other nodes name another leader than the failed one for a topic's first partition.
+func (s *Separate) AwaitFailover(tb testing.TB, name string, failed *SeparateNode) {
+	tb.Helper()
+	request := kmsg.NewPtrMetadataRequest()
+	request.Topics = []kmsg.MetadataRequestTopic{{Topic: &name}}
+
+	for _, node := range s.nodes {
+		if node == failed {
+			continue
+		}
+
+		broker := newClient(tb, []string{node.Address}).SeedBrokers()[0]
+		if err := poll(startTimeout, func() (bool, error) {
+			response, err := request.RequestWith(tb.Context(), broker)
+			if err != nil {
+				return false, err
+			}
+
+			leader := response.Topics[0].Partitions[0].Leader
+			return leader >= 0 && leader != failed.id, nil
+		}); err != nil {
+			tb.Fatalf("kafkatest: no other node has taken over: %v", err)
+		}
+	}
 }
 
 // Start starts a node with its existing data and waits until it is ready. It retries if a client connection temporarily
