@@ -98,7 +98,7 @@ func ReadTimeline(attributes map[string]attr.Value, defaults TimelineDefaults) (
 		defaults.Settings = p.Defaults
 	}
 
-	settings := r.settings(defaults.Settings)
+	settings := r.settings(defaults.Settings, isNewTopic)
 	storage := r.storage(p, p.StorageOf(settings, defaults.ExistingReplicas))
 	rules, err := retention.ReadRules(settings)
 	r.fail("config", err)
@@ -182,11 +182,15 @@ func (r *timelineReader) platform(provider platform.Platform) platform.Platform 
 }
 
 // settings applies the config input to the given settings.
-func (r *timelineReader) settings(base topicconfig.Settings) topicconfig.Settings {
+func (r *timelineReader) settings(base topicconfig.Settings, isNewTopic bool) topicconfig.Settings {
 	config, err := settingsArgument("config", r.attributes["config"], retention.Keys())
 	r.failNamed("config", err)
 	if invalid := config.Validate(); len(invalid) > 0 {
 		r.fail("config", invalid[0])
+	}
+
+	if isNewTopic {
+		base = base.DefaultsFor(config)
 	}
 	return config.Over(base)
 }

@@ -89,6 +89,8 @@ type Fake struct {
 	wire          *wire
 	simulation    atomic.Pointer[simulation]
 
+	tiersNewTopics atomic.Bool
+
 	mu       sync.Mutex
 	requests []Request
 	messages map[int16]string // broker messages, by error code

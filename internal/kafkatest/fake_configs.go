@@ -139,7 +139,7 @@ func (f *Fake) topicConfigs(info *kfake.TopicInfo) []kmsg.DescribeConfigsRespons
 // topics have kfake's defaults, which differ from Kafka's.
 func (f *Fake) completeCreate(request kmsg.Request, response kmsg.Response) bool {
 	create, ok := response.(*kmsg.CreateTopicsResponse)
-	if !ok || create.Version < 5 || validateOnly(request) {
+	if !ok || create.Version < 5 || validateOnly(request) && !f.tiersNewTopics.Load() {
 		return false
 	}
 

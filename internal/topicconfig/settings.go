@@ -220,6 +220,16 @@ func (s Settings) IsTiered() bool {
 	return s.IsTrue(RemoteStorageEnable)
 }
 
+// DefaultsFor returns what a new topic with some overrides gets of the defaults s. Kafka has no default for tiered
+// storage. If new topics are tiered, the service adds the override when it creates them, and leaves out the compacted
+// ones (ClassicTopicRemoteStorageForceCreateTopicInterceptor, aiven/inkless).
+func (s Settings) DefaultsFor(overrides Settings) Settings {
+	if policy, _ := overrides.Policy(); !policy.Compact || !s.IsTiered() {
+		return s
+	}
+	return Settings{RemoteStorageEnable: "false"}.Over(s)
+}
+
 // IsTrue returns a boolean setting, or false if it is missing or invalid.
 func (s Settings) IsTrue(key string) bool {
 	return Equal(key, s[key], "true")
