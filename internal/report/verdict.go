@@ -21,7 +21,7 @@ func (p Plan) firstLine(causes []cause) string {
 	}
 	return join(" ",
 		p.describeRejection(causes), bold(harm), p.describeStorage(harm == ""), headlines, p.describeUnchecked(),
-		p.describeChanges(), fill, describeWarnings(causes), p.describeScope(),
+		p.describeChanges(), fill, p.describeLaterGrowth(), describeWarnings(causes), p.describeScope(),
 	) + "\n"
 }
 
