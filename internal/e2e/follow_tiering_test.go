@@ -220,15 +220,20 @@ func leaveUncompacted(t *testing.T, f *follower) ending {
 	f.ApplyConfig(tieredInConfig())
 	f.fill("t")
 
-	f.provoke(withPolicy("compact"), "Set cleanup.policy to delete.").Omits(t, "or remove")
+	f.provoke(withPolicy("compact"), "Set cleanup.policy to delete, which deletes old").Omits(t, "To keep compaction")
 	f.ApplyConfig(withPolicy("delete"))
 	return ending{configuration: withPolicy("delete")}
 }
 
-func leaveUntiered(_ *testing.T, f *follower) ending {
+func leaveUntiered(t *testing.T, f *follower) ending {
 	const compact = `"cleanup.policy" = "compact"`
-	f.provoke(configured(compact+", "+tieredOn), "or remove remote.storage.enable.")
 	f.ApplyConfig(configured(compact))
+	f.fill("t")
+
+	f.provoke(configured(compact+", "+tieredOn), "compaction. To keep compaction, remove remote.storage.enable.",
+		"Otherwise, set cleanup.policy to delete, which deletes old records")
+	f.ApplyConfig(configured(compact)).Omits(t, "Warning")
+	expectOverrides(t, f.fake, "t", map[string]string{"cleanup.policy": "compact"})
 
 	f.provoke(configured(compact)+tiered(reference, tieredForAnHour),
 		"remove the topic's kafkastorage_topic_tiered_storage resource")

@@ -24,10 +24,14 @@ func TestAdvice_AboutRetentionThatDiffersFromTheIntent(t *testing.T) {
 
 func TestAdvice_AboutTombstoneRetentionWithoutCompaction(t *testing.T) {
 	t.Parallel()
-	const mistaken = `"delete.retention.ms" = 2592000000`
+	const mistaken, warning = `"delete.retention.ms" = 2592000000`, "Warning: delete.retention.ms has no effect"
 	w := tftest.WithProvider(t, providerBlock(kafkatest.StartFake(t, tieredFake()).Bootstrap(), ""))
 
-	w.ApplyConfig(configured(mistaken)).Contains(t, "Warning: delete.retention.ms has no effect", "set retention.ms")
+	w.ExpectPlan(configured(mistaken+", "+tieredOn), warning).Omits(t, "set cleanup.policy")
+	w.ExpectPlan(configured(mistaken + `, "cleanup.policy" = "compact"`))
+
+	w.ApplyConfig(configured(mistaken)).Contains(t, warning, "set retention.ms",
+		"set cleanup.policy to compact, which deletes all records except the latest of each key")
 	w.Plan(tftest.NoChanges).Omits(t, "Warning")
 	w.ExpectPlan(configured(mistaken+`, "flush.ms" = 5`)).Omits(t, "Warning")
 	w.ExpectPlan(configured(`"retention.ms" = 2592000000`)).Omits(t, "Warning")

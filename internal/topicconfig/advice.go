@@ -115,6 +115,9 @@ func adviseIgnoredRetention(c *check) *advice {
 	}
 }
 
+// compactWithLoss is how advice offers compaction as the cleanup.policy.
+const compactWithLoss = "compact, which deletes all records except the latest of each key"
+
 // adviseTombstoneRetention reports a delete.retention.ms that was probably taken for the retention of the delete
 // policy. A topic with a retention of its own, or with Kafka's default value, more likely has it from a template.
 func adviseTombstoneRetention(c *check) *advice {
@@ -130,12 +133,16 @@ func adviseTombstoneRetention(c *check) *advice {
 		return nil
 	}
 
+	var compaction string
+	if !c.isTiered() { // a tiered topic cannot be compacted
+		compaction = " If the topic is meant to be compacted, set cleanup.policy to " + compactWithLoss + "."
+	}
 	return &advice{
 		title: "delete.retention.ms has no effect without compaction", involved: keys{DeleteRetentionMs},
 		extent: float64(ms),
-		text: fmt.Sprintf("has %s, which only applies to the tombstones of compacted topics. This topic is not "+
-			"compacted, and has the cluster's default retention. To choose when Kafka deletes its records, set "+
-			"retention.ms instead. To keep the default, remove delete.retention.ms.", c.describe(DeleteRetentionMs)),
+		text: fmt.Sprintf("has %s, which only applies to compacted topics. To choose when Kafka deletes records, set "+
+			"retention.ms instead. To keep the default retention, remove delete.retention.ms.%s",
+			c.describe(DeleteRetentionMs), compaction),
 	}
 }
 
@@ -352,7 +359,7 @@ func adviseEmptyPolicy(c *check) *advice {
 
 	return &advice{
 		title: "Empty cleanup.policy keeps all records", involved: keys{CleanupPolicy},
-		text: "has an empty cleanup.policy, so neither retention nor compaction applies. If that is not intended, " +
-			"set cleanup.policy to delete or compact, and check the retention first.",
+		text: "has an empty cleanup.policy, so Kafka deletes nothing. If that is not intended, set cleanup.policy " +
+			"to delete, which deletes the records beyond the retention, or to " + compactWithLoss + ".",
 	}
 }
