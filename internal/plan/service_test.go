@@ -40,6 +40,9 @@ func TestCheck_ServiceRules(t *testing.T) {
 		{platform.ApsaraMQ, "abc", "", 300, 30000, outlive, "124 days 6 hours"},
 		{platform.ApsaraMQ, "abc", "", 15, 30000, outlive, "at most 14,"},
 		{platform.ApsaraMQ, "abc", "", 14, 30000, "", ""},
+		// Cloud storage needs two partitions, and a partition needs 2,071 B/s.
+		{platform.ApsaraMQ, "abc", "", 3, 4200, outlive, "at most 2,"},
+		{platform.ApsaraMQ, "abc", "", 3, 4100, outlive, "No setting changes that"},
 		{platform.ApsaraMQ, "abc", "", 1, 100, outlive, "No setting changes that"},
 		{platform.MSKServerless, "t", "retention.ms=3600000 cleanup.policy=compact,delete", 1, 0, "", ""},
 		{platform.MSKServerless, "t", "segment.ms=3600000", 1, 0, "Topic setting is not allowed on this platform", ""},

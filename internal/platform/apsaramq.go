@@ -40,7 +40,7 @@ var ApsaraMQ = Platform{
 	HasDisks:      true,
 	Storages: []Storage{
 		{
-			Name: "cloud", ReplicationFactor: 1,
+			Name: "cloud", ReplicationFactor: 1, MinPartitions: 2,
 			RetentionMs: new(topicconfig.Between(24*units.HourMs, 480*units.HourMs)),
 			Cleanup: retention.Cleanup{
 				Service: "ApsaraMQ", KeepsActiveSegment: true, IgnoresSizeLimit: true,

@@ -71,6 +71,8 @@ type Storage struct {
 	Compacts, IsConfigurable bool
 	// ReplicationFactor is set if the storage keeps its own copies, and gives topics this factor.
 	ReplicationFactor int64
+	// MinPartitions is the fewest partitions that a message may suggest, if that is more than one.
+	MinPartitions int64
 	// RetentionMs is the range of the retention, if it is narrower than that of the platform's topics.
 	RetentionMs *topicconfig.Limits
 }

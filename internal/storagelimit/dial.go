@@ -131,6 +131,7 @@ func (l *Ledger) positionOn(d dial, b *booking) (position, bool) {
 		// Without a size limit, fewer partitions only save parts of segments, unless the service waits for full ones.
 		saves := bounds.HasSizeLimit() || bounds.Cleanup.KeepsActiveSegment || b.reserved > 0
 		p.key, p.most, ok = partitionsKey, noLimit, saves || exceededBy(b, partitionCount, replicaCount) != nil
+		p.floor = c.StorageOf(state).MinPartitions
 	case segmentDial:
 		p.key = topicconfig.SegmentBytes
 		p.floor, p.most, ok = l.smallerSegments(b, state)
@@ -190,7 +191,7 @@ func (t *topic) isCut(key string, after plan.State) bool {
 // allows reports whether the platform and the topic's local retention permit a value.
 func (l *Ledger) allows(p position, value int64) bool {
 	if p.dial == partitionDial {
-		return true
+		return value >= p.floor
 	}
 
 	keepsMoreLocally := slices.ContainsFunc(p.booking.change.States, func(state plan.State) bool {
