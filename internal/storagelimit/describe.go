@@ -6,6 +6,7 @@ package storagelimit
 import (
 	"fmt"
 	"math/big"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -19,7 +20,12 @@ import (
 func describeReserved(l *Ledger, b *booking, needs int64) string {
 	available := max(0, needs+l.expected.leftOf(l.settings.Budget().Bytes))
 
-	text := fmt.Sprintf("Topic %q needs %s%s", b.topic.name, readable(needs), describeRate(l, b))
+	amount := readable(needs)
+	if b.topic.exists {
+		amount += " more"
+	}
+
+	text := fmt.Sprintf("Topic %q needs %s%s", b.topic.name, amount, describeRate(l, b))
 	switch {
 	case available == 0:
 		return text + ", but no storage is available."
@@ -40,6 +46,18 @@ func describeCompactedReservation(l *Ledger, b *booking) string {
 		each += " and replica"
 	}
 	return fmt.Sprintf(" A compacted topic reserves %s for each %s.", readable(rule.CompactedBytes), each)
+}
+
+// describeRepeatedKeys names the topics whose size follows from their rate, although compaction may keep far less.
+func describeRepeatedKeys(l *Ledger, topics []*booking) string {
+	compacted := slices.DeleteFunc(slices.Clone(topics), func(b *booking) bool {
+		bounds := l.cluster.BoundsOf(b.state)
+		return !bounds.Compacts || bounds.CompactsOnly || describeRate(l, b) == ""
+	})
+	if len(compacted) == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" The plan counts compacted %s as if no key repeated.", nameTopics(compacted))
 }
 
 // describeRate names the rate if it determines the topic's size.

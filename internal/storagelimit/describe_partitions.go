@@ -44,7 +44,7 @@ func (r *remedy) cutsPartitionsOf(t *topic) bool {
 // describePartitionCost follows a remedy. It is empty unless its numbers of partitions keep fewer records than planned.
 func (l *Ledger) describePartitionCost(r *remedy) string {
 	cuts := r.partitionCuts()
-	text := l.describeCuts(cuts)
+	text := l.describeCuts(cuts, r.topics)
 	if text == "" || len(cuts) > 1 {
 		return text
 	}
@@ -52,16 +52,11 @@ func (l *Ledger) describePartitionCost(r *remedy) string {
 	cut := cuts[0]
 	p := cut.booking.projection(l.cluster)
 	keptMs, isKnown := p.sizeLimitLasts(cut.partitions)
-	if !isKnown || keptMs >= retention.HorizonMs {
+	if !isKnown {
 		return text
 	}
-
-	kept := formatFillTime(keptMs)
-	if keptMs < units.MinuteMs {
-		kept = "less than a minute"
-	}
 	return text + fmt.Sprintf(" With %s and a total rate of %s, Kafka can delete records after %s.",
-		units.Count(cut.partitions, "partition"), perSecond(p.total.Expected), kept)
+		units.Count(cut.partitions, "partition"), perSecond(p.total.Expected), formatFillTime(keptMs))
 }
 
 // describeAnyPartitionCost follows advice that names no number, so the reader may choose the lowest one.
@@ -70,10 +65,11 @@ func (l *Ledger) describeAnyPartitionCost(topics ...*booking) string {
 	for _, b := range topics {
 		cuts = append(cuts, partitionCut{b, max(b.topic.state.Partitions, 1)})
 	}
-	return l.describeCuts(cuts)
+	return l.describeCuts(cuts, nil)
 }
 
-func (l *Ledger) describeCuts(cuts []partitionCut) string {
+// describeCuts follows a sentence that has named some topics, or none.
+func (l *Ledger) describeCuts(cuts []partitionCut, named []*booking) string {
 	var losing []*booking
 	for _, cut := range cuts {
 		if cut.booking.projection(l.cluster).keepsLessWith(cut.partitions) {
@@ -90,7 +86,20 @@ func (l *Ledger) describeCuts(cuts []partitionCut) string {
 		limit = "size limit"
 	}
 	return fmt.Sprintf(" The %s (retention.bytes) of %s applies to each partition, so fewer partitions hold less data.",
-		limit, nameTopics(losing))
+		limit, nameAgain(losing, named))
+}
+
+// nameAgain is like [nameTopics], but does not repeat the list of the sentence before.
+func nameAgain(topics, named []*booking) string {
+	isUnnamed := func(b *booking) bool { return !slices.Contains(named, b) }
+	switch {
+	case len(topics) == 1 || slices.ContainsFunc(topics, isUnnamed):
+	case len(topics) == len(named):
+		return "these topics"
+	case len(topics) > mostListed:
+		return fmt.Sprint(len(topics), " of these topics")
+	}
+	return nameTopics(topics)
 }
 
 // keepsLessWith reports whether a number of partitions lets the size limit delete records that the planned number
@@ -102,15 +111,24 @@ func (p projection) keepsLessWith(partitions int64) bool {
 	}
 
 	keptMs, isKnown := p.sizeLimitLasts(partitions)
-	return !isKnown || keptMs < retention.Never && p.with.Rules.RetentionMs.Exceeds(retention.AtMost(keptMs))
+	return !isKnown || isShorter(keptMs, p.with.Rules.RetentionMs)
+}
+
+// isShorter reports whether a size limit that is full after some time deletes records before a retention does.
+func isShorter(keptMs int64, retentionMs retention.Limit) bool {
+	return keptMs < retention.Never && retentionMs.Exceeds(retention.AtMost(keptMs))
 }
 
 // sizeLimitLasts returns how long the topic's rate takes to fill the total size limit of some partitions.
 func (p projection) sizeLimitLasts(partitions int64) (ms int64, isKnown bool) {
+	limit, _ := p.with.Rules.RetentionBytes.Bounded()
+	return p.timeToFill(limit, partitions)
+}
+
+// timeToFill returns how long the topic's rate takes to write some bytes to each of some partitions.
+func (p projection) timeToFill(bytes, partitions int64) (ms int64, isKnown bool) {
 	if p.total.Expected == 0 {
 		return retention.Never, p.isKnown && p.total.High == 0 // in its first day, a busy topic only has a high rate
 	}
-
-	limit, _ := p.with.Rules.RetentionBytes.Bounded()
-	return saturating.MulDiv(saturating.Mul(limit, partitions), units.DayMs, p.total.Expected), p.isKnown
+	return saturating.MulDiv(saturating.Mul(bytes, partitions), units.DayMs, p.total.Expected), p.isKnown
 }

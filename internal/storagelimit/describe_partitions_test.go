@@ -32,6 +32,7 @@ func TestPartitionCost_OfOneNewTopic(t *testing.T) {
 	const limit, rate, tiered = 675 * mib, 4096, "remote.storage.enable=true"
 	cost := costOf(`topic "t"`)
 	eightDays := cost + " With 4 partitions and a total rate of 4.0 KiB/s, Kafka can delete records after 8 days."
+	overAYear := strings.Replace(eightDays, "8 days", "a year or more", 1)
 
 	month := func(bytes int64, settings ...string) plan.State { return topic(16, 1, 30*day, bytes, settings...) }
 	inheriting := month(limit)
@@ -47,7 +48,7 @@ func TestPartitionCost_OfOneNewTopic(t *testing.T) {
 		"an inherited limit":        {inheriting, rate, strings.Replace(eightDays, "The", "The inherited", 1)},
 		"a few seconds":             {month(rate), rate, strings.Replace(eightDays, "8 days", "less than a minute", 1)},
 		"no time limit":             {topic(16, 1, unlimited, limit), rate, eightDays},
-		"more than a year":          {topic(16, 1, unlimited, 100*limit), rate, cost},
+		"more than a year":          {topic(16, 1, unlimited, 100*limit), rate, overAYear},
 		"compaction and deletion":   {month(limit, "cleanup.policy=compact,delete"), 0, cost},
 		"a local and a total limit": {month(limit, tiered, "local.retention.bytes=1048576"), rate, eightDays},
 		"the retention is missed":   {topic(16, 1, 8*day+1, limit), rate, eightDays},
@@ -98,6 +99,12 @@ func TestPartitionCost_FollowsEachSuggestionOfFewerPartitions(t *testing.T) {
 			small(), partitions(12),
 			slices.Concat(several("t", 2, sized(6, 1, 1), 99), several("u", 1, topic(6, 1, day, unlimited), 0)),
 			costOf(`topics "t0" and "t1"`),
+		},
+		"a cap on many topics": {small(), partitions(150), several("t", 50, sized(6, 1, 1), 0), costOf("these topics")},
+		"of which most have a limit": {
+			small(), partitions(150),
+			slices.Concat(several("t", 45, sized(6, 1, 1), 0), several("u", 5, topic(6, 1, day, unlimited), 0)),
+			costOf("45 of these topics"),
 		},
 		"an amount": {
 			small(), partitions(2), several("t", 2, sized(16, 1, 1), 0),

@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/retention"
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/saturating"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
@@ -24,7 +23,7 @@ func (l *Ledger) describeRemedy(r *remedy, on *constraint) string {
 		return fmt.Sprintf("To fit, change only %s: set %s.", nameTopics(r.topics), l.describeOptions(r.options)) +
 			l.describePartitionCost(r)
 	case capTopics:
-		return "To fit, set " + l.describeCap(r) + "." + l.describeExceptions(r) + l.describePartitionCost(r)
+		return "To fit, set " + l.describeCap(r) + "." + l.describePartitionCost(r) + l.describeExceptions(r)
 	case limitSizes:
 		return l.describeSizeLimits(r) + l.describeExceptions(r)
 	case undoChanges:
@@ -63,24 +62,33 @@ func (l *Ledger) describeOptions(options []option) string {
 	return strings.Join(alternatives, ", or ")
 }
 
-// describeFillTime says how long an average partition takes to fill a size limit, if the rate is known.
+// describeFillTime says how long an average partition takes to fill a size limit, if the rate is known. It omits a time
+// beyond the horizon, unless the size limit then shortens the retention.
 func (l *Ledger) describeFillTime(a assignment) string {
-	b := a.booking
-	perDay := b.projection(l.cluster).total.Expected / max(b.state.Partitions, 1)
-	keptMs := saturating.MulDiv(a.value, units.DayMs, perDay)
-	if a.dial != sizeDial || !l.projects() || perDay == 0 || keptMs >= retention.HorizonMs {
+	p := a.booking.projection(l.cluster)
+	keptMs, isKnown := p.timeToFill(a.value, p.with.Partitions)
+	if a.dial != sizeDial || !isKnown || keptMs >= retention.HorizonMs && !isShorter(keptMs, p.with.RetentionMs) {
 		return ""
 	}
-	return ", which this rate fills in " + formatFillTime(keptMs)
+
+	rate := "this rate"
+	if a.booking.unbounded || describeRate(l, a.booking) == "" { // the message has named no rate
+		rate = "the topic's rate"
+	}
+	return fmt.Sprintf(", which %s fills in %s", rate, formatFillTime(keptMs))
 }
 
 // formatFillTime rounds down to minutes, or to hours from a day on.
 func formatFillTime(ms int64) string {
-	unit := int64(units.MinuteMs)
-	if ms >= units.DayMs {
-		unit = units.HourMs
+	switch {
+	case ms < units.MinuteMs:
+		return "less than a minute"
+	case ms < units.DayMs:
+		return units.FormatDuration(ms - ms%units.MinuteMs)
+	case ms < retention.HorizonMs:
+		return units.FormatDuration(ms - ms%units.HourMs)
 	}
-	return units.FormatDuration(max(ms-ms%unit, unit))
+	return "a year or more"
 }
 
 // describeCap has one clause for each way to write the setting.

@@ -164,13 +164,19 @@ func (e excess) describeCause() string {
 
 // describeCircumstances has the sentences that follow the cause, if any.
 func (e excess) describeCircumstances() string {
-	switch l := e.ledger; {
-	case e.isReserved() && len(e.growers) == 1:
-		return describeCompactedReservation(l, e.growers[0])
-	case e.on.isStorage() && !e.isReserved():
-		return describePurge(l, e.on, &e.on.expected) + describeOtherFiles(e.on)
+	if !e.on.isStorage() {
+		return ""
 	}
-	return ""
+
+	l := e.ledger
+	text := describeRepeatedKeys(l, e.growers)
+	switch {
+	case !e.isReserved():
+		return text + describePurge(l, e.on, &e.on.expected) + describeOtherFiles(e.on)
+	case len(e.growers) == 1:
+		return text + describeCompactedReservation(l, e.growers[0])
+	}
+	return text
 }
 
 func (e excess) describeFigures() string {

@@ -41,11 +41,13 @@ func nameBrokers(ids []int64) string {
 	return "brokers " + enumerate(numbers)
 }
 
+// mostListed is how many items a list has before it only counts the rest.
+const mostListed = 6
+
 // enumerate joins the first few items with commas and "and".
 func enumerate(items []string) string {
-	const shown = 6
-	if more := len(items) - shown + 1; more > 1 {
-		items = append(items[:shown-1:shown-1], fmt.Sprint(more, " more"))
+	if more := len(items) - mostListed + 1; more > 1 {
+		items = append(items[:mostListed-1:mostListed-1], fmt.Sprint(more, " more"))
 	}
 
 	last := len(items) - 1
