@@ -160,37 +160,86 @@ func TestDocs_AnotherModuleCountsTheDeclaredRates(t *testing.T) {
 	w.Plan(tftest.NoChanges).Contains(t, "The service needs 50 GiB")
 }
 
-// The apply adds 60 compacted partitions of 1 GiB each, which leaves 30 of 90 GiB.
-func TestDocs_AnotherWorkspaceReadsTheAppliedTotals(t *testing.T) {
+// Another workspace reads the answers of the page after each apply. The budget has 100 GiB, and each topic gets 10 GiB
+// a day. "timed" counts with the days that it keeps. "sized" keeps one day, so it counts with 10 GiB if it is measured,
+// and otherwise with its size limit. Segments and indexes add less than 1 GiB.
+func TestDocs_ReservedStorageAnswersItsQuestions(t *testing.T) {
 	t.Parallel()
-	want := map[string]int64{
-		"peak_bytes": 60 << 30, "final_bytes": 60 << 30, "headroom_bytes": 30 << 30,
-		"live_bytes": 0, "reserved_percent": 0,
-	}
-	tftest.Result{Text: docs("data-sources/reserved_storage.md")}.Contains(t,
-		"export `peak_bytes`, `final_bytes` or `headroom_bytes`", "`live_bytes` and `reserved_percent` lack")
+	page := docs("data-sources/reserved_storage.md")
+	tftest.Result{Text: page}.Contains(t, "growth, but not its savings", "run `terraform apply -refresh-only`")
 
-	const compacted = `config = { "cleanup.policy" = "compact" }`
-	exporting := topic("t", 60, compacted) + dataBlock("planned_topics = { t = { partitions = 60, "+compacted+" } }")
-	var reading string
-	for name := range want {
-		exporting += fmt.Sprintf("output %q { value = data.kafkastorage_reserved_storage.all.%[1]s }\n", name)
-		reading += fmt.Sprintf("output %q { value = data.terraform_remote_state.topics.outputs.%[1]s }\n", name)
+	var exporting string
+	rows := tableRows(t, page, "| Question |")
+	for i, name := range []string{"left", "full", "exported"} {
+		answer := strings.Split(rows[i][1], "`")[1]
+		answer = regexp.MustCompile(`[a-z_]+`).ReplaceAllString(answer, "data.kafkastorage_reserved_storage.this.$0")
+		exporting += fmt.Sprintf("output %q { value = %s }\n", name, answer)
 	}
 
-	owner := tftest.WithProvider(t, eventStreams(kafkatest.StartFake(t, kafkatest.EventStreamsFake()), 100<<30, ""))
-	owner.ApplyConfig(exporting)
+	_, example, _ := strings.Cut(readText(reservedStorageExamples+"data-source.tf"), "\nresource ")
+	keeping := func(days, gibibytes int64) string {
+		return fmt.Sprintf(`locals {
+  each = { partitions = 1, replication_factor = 1, throughput_bytes_per_second = 124276 }
+  segments = { "segment.bytes" = 67108864, "segment.index.bytes" = 262144 }
+  topics = {
+    timed = merge(local.each, { config = merge(local.segments, { "retention.ms" = %d }) })
+    sized = merge(local.each, { config = merge(local.segments, { "retention.ms" = 86400000, "retention.bytes" = %d }) })
+  }
+}
+resource `, days*86_400_000, gibibytes<<30) + example + exporting
+	}
 
-	reader := tftest.NewWorkspace(t, "")
-	reader.ApplyConfig(reading + fmt.Sprintf(`data "terraform_remote_state" "topics" {
+	for accounting, counted := range map[string]struct{ grown, shrunk float64 }{
+		"reserved": {40 + 20, 20 + 15}, "measured": {40 + 10, 20 + 10},
+	} {
+		t.Run(accounting, func(t *testing.T) {
+			t.Parallel()
+			options := tieredFake()
+			options.Brokers = 1
+			fake := kafkatest.StartFake(t, options)
+			store := func(gibibytes int64) {
+				stored := map[string]int64{"timed": gibibytes << 30}
+				fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40, UsedBytes: gibibytes << 30, Topics: stored})
+			}
+			owner := limitedWorkspace(t, fake, "kafka",
+				"capacity_bytes = 107374182400", "limit_percent = 100", fmt.Sprintf("accounting = %q", accounting))
+
+			fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 1 << 40})
+			owner.ApplyConfig(keeping(1, 12))
+			owner.ApplyConfig(keeping(4, 20))
+			expectAnswers(owner, "after growing", counted.grown)
+
+			store(40)
+			owner.ApplyConfig(keeping(2, 15))
+			expectAnswers(owner, "after shrinking", counted.grown)
+
+			store(20)
+			owner.Apply(tftest.Success, "-refresh-only")
+			expectAnswers(owner, "after the refresh", counted.shrunk)
+		})
+	}
+}
+
+// expectAnswers asserts that a workspace has exported a budget of 100 GiB in which some GiB count.
+func expectAnswers(owner *tftest.Workspace, when string, gibibytes float64) {
+	t := owner.T
+	t.Helper()
+	reader := tftest.NewWorkspace(t, fmt.Sprintf(`data "terraform_remote_state" "topics" {
   backend = "local"
   config  = { path = %q }
-}`, filepath.Join(owner.Dir, "terraform.tfstate")))
+}
+output "answers" { value = data.terraform_remote_state.topics.outputs }
+`, filepath.Join(owner.Dir, "terraform.tfstate")))
 
-	got := reader.Outputs()
-	for name, value := range want {
-		if fmt.Sprint(got[name]) != fmt.Sprint(value) {
-			t.Errorf("%s is %v, want %d", name, got[name], value)
+	answers, _ := reader.Outputs()["answers"].(map[string]any)
+	number := func(name string) float64 { return must(strconv.ParseFloat(fmt.Sprint(answers[name]), 64)) }
+	for name, got := range map[string]float64{
+		"left":     100 - number("left")/(1<<30),
+		"full":     100 * number("full"),
+		"exported": 100 - number("exported")/(1<<30),
+	} {
+		if got < gibibytes || got > gibibytes+1 {
+			t.Errorf("%s, %q counts %.2f GiB, want %.0f", when, name, got, gibibytes)
 		}
 	}
 }

@@ -275,12 +275,15 @@ func (f *follower) becomeAdministrator(configuration string) {
 	f.authenticateAs("tf", kafkatest.Password("tf"))
 }
 
+const sameStepsAsForATopic = "topic.md#keeping-a-topic-without-the-resource"
+
 func keepOwnAccess(_ *testing.T, f *follower) ending {
 	other := tftest.Access("other", "User:app", tftest.ReadTopics("revoked"))
 	f.becomeAdministrator(other + tftest.Access("t", "User:tf", `cluster = ["alter"]`))
 
 	f.readMessage(f.Plan(tftest.Changes, "-destroy"), applyRemovedBlock)
-	f.readManual("guides/access.md", "`removed` block that has `destroy = false`, and run `terraform apply`")
+	f.readManual("guides/access.md", sameStepsAsForATopic)
+	f.readManual("resources/topic.md", "with a `removed` block, and run `terraform apply`")
 	f.ApplyConfig(other + removedBlock(accessT))
 	f.Destroy(tftest.Success)
 	return ending{acls: []string{clusterACL("tf", "ALTER")}, passwords: passwordsOf("tf")}
@@ -293,7 +296,9 @@ func forgetOwnEntry(_ *testing.T, f *follower) ending {
 	f.becomeAdministrator(administrators(`["tf", "kept", "revoked"]`))
 
 	f.provoke(administrators(`["kept"]`), forgetOneEntry)
-	f.readManual("guides/access.md", "run `terraform state rm` instead, and exclude the entry from that resource only")
+	f.readManual("guides/access.md", sameStepsAsForATopic)
+	f.readManual("resources/topic.md",
+		"run `terraform state rm ADDRESS` instead, and exclude the entry from that resource")
 	f.state("rm", accessT+`["tf"]`)
 	f.Apply(tftest.Success)
 	return ending{

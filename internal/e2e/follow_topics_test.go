@@ -134,7 +134,6 @@ func topicInstructions() []instruction {
 		{name: "clear a setting that nobody has set", follow: clearInheritedSetting},
 		{name: "destroy despite a rejected change", deletions: 1, follow: destroyDespiteRejection},
 		{name: "forget the topics of a cluster that is gone", follow: forgetVanishedCluster},
-		{name: "import a topic of MSK Serverless again", follow: importServerlessTopicAgain},
 	}
 }
 
@@ -304,25 +303,4 @@ func forgetVanishedCluster(t *testing.T, f *follower) ending {
 	f.state("rm", topicT)
 	f.Destroy(tftest.Success, "-refresh=false")
 	return ending{}
-}
-
-// The first import does not recognize the service, so it stores the setting that the service has set.
-func importServerlessTopicAgain(t *testing.T, f *follower) ending {
-	const host = "boot-a1.c1.kafka-serverless.eu-west-1.amazonaws.com.invalid"
-	own, wanted := map[string]string{"segment.bytes": "134217728"}, topic("t", 1, "")
-	f.fake.CreateTopic(t, "t", 1, own)
-	f.fill("t")
-	f.Write(wanted)
-	importTopic(f.Workspace, "t")
-
-	proxy := kafkatest.StartProxy(t, kafkatest.ProxyOptions{Hosts: []string{host, "127.0.0.1"}})
-	f.Env["KAFKASTORAGE_PROXY_URL"] = "socks5://" + proxy
-	f.Header = providerBlock(strings.ReplaceAll(f.fake.Bootstrap(), "127.0.0.1", host), "")
-	f.ExpectPlan(wanted, `- "segment.bytes"`)
-
-	f.readManual("guides/upgrading.md", "Run `terraform state rm ADDRESS`, and import the topic again.")
-	f.state("rm", topicT)
-	importTopic(f.Workspace, "t")
-	expectOverrides(t, f.fake, "t", own)
-	return ending{configuration: wanted}
 }

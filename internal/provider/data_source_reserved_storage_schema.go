@@ -135,10 +135,10 @@ func (d *reservedStorageDataSource) Schema(
 				"all disks. With `measured` accounting, it includes what a small plan may add."),
 			"capacity_bytes": integer("The configured capacity in bytes or, if there is none, the measured size of " +
 				"all disks."),
-			"available_bytes": number("`limit_bytes` − `peak_bytes`, which can be negative. This ignores " +
-				"`unreserved_bytes` and the individual disks, so use `headroom_bytes` to see what still fits."),
+			"available_bytes": number("`limit_bytes` − `peak_bytes`, which can be negative. Unlike " +
+				"`headroom_bytes`, it ignores `unreserved_bytes` and the individual disks."),
 			"headroom_bytes": integer("The size of an evenly spread topic that still fits after the planned topics, " +
-				"in the budget and on each disk."),
+				"in the budget and on each disk. Replicas count, except on Event Streams."),
 			"unreserved_bytes": number("Bytes that count in addition to `peak_bytes`: the expected size of topics " +
 				"without a size limit, and what compacted topics store beyond their reservation. With `measured` " +
 				"accounting, the expected growth of existing topics."),
@@ -147,8 +147,7 @@ func (d *reservedStorageDataSource) Schema(
 				"`max_partitions`."),
 			"peak_replicas_per_broker": integer("Replicas on the fullest broker if new ones are placed evenly. " +
 				"Compared with `max_replicas_per_broker`."),
-			"reserved_percent": number("`live_bytes` as a percentage of `capacity_bytes`, truncated to two decimals. " +
-				"It ignores `planned_topics`. To include them, divide `peak_bytes` by `capacity_bytes`."),
+			"reserved_percent": number("`live_bytes` as a percentage of `capacity_bytes`, truncated to two decimals."),
 			"limit_exceeded": schema.BoolAttribute{
 				Computed: true,
 				MarkdownDescription: "Whether the budget or a disk is above its limit, including `unreserved_bytes`, " +

@@ -11,7 +11,6 @@ import (
 	"github.com/hashicorp/terraform-plugin-framework/datasource/schema"
 	"github.com/hashicorp/terraform-plugin-framework/types"
 
-	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tfvalue"
 )
 
@@ -43,8 +42,8 @@ func timelineInputAttributes() map[string]schema.Attribute {
 			Optional: true, ElementType: types.StringType,
 			MarkdownDescription: "Topic settings, such as `\"retention.ms\"`.",
 		},
-		"platform": text("The platform whose retention rules apply, one of " + platform.Choices() +
-			". Default: the provider's platform."),
+		"platform": text("The [platform](../index.md#optional) whose retention rules apply. Default: the " +
+			"provider's."),
 		"version": text("The Kafka version, such as `3.9`. Default: the cluster's version if " +
 			"`topic` is set, otherwise the latest."),
 		"throughput_bytes_per_second": integer("Write rate of the whole topic, in stored bytes per second, spread " +
@@ -65,8 +64,7 @@ func timelineInputAttributes() map[string]schema.Attribute {
 				"reports it, otherwise 0.",
 		},
 		"storage_type": text("The topic's storage on `apsaramq`: `cloud`, `local` or `serverless`. Default: " +
-			"`serverless` on such an instance, `local` for a compacted topic or an existing topic with several " +
-			"replicas, otherwise `cloud`."),
+			"[the type that plans assume](../guides/apsaramq.md#when-records-are-deleted)."),
 		"wait_for": tfvalue.WaitForAttribute(),
 	}
 }

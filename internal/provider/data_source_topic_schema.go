@@ -31,9 +31,10 @@ func (d *topicDataSource) Schema(_ context.Context, _ datasource.SchemaRequest, 
 			"topic_id":           schema.StringAttribute{Computed: true, MarkdownDescription: topicIDDescription},
 			"internal":           schema.BoolAttribute{Computed: true, MarkdownDescription: internalDescription},
 			"config": schema.MapAttribute{
-				Computed:            true,
-				ElementType:         types.StringType,
-				MarkdownDescription: overridesDescription,
+				Computed:    true,
+				ElementType: types.StringType,
+				MarkdownDescription: "The topic's overrides, without sensitive and read-only settings, replication " +
+					"throttles and consents such as `remote.log.delete.on.disable`. Null if there are none.",
 			},
 			"settings": schema.MapNestedAttribute{
 				Computed: true,

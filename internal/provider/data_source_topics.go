@@ -87,7 +87,7 @@ func (d *topicsDataSource) Schema(_ context.Context, _ datasource.SchemaRequest,
 					"config": schema.MapAttribute{
 						Computed:            true,
 						ElementType:         types.StringType,
-						MarkdownDescription: overridesDescription,
+						MarkdownDescription: "The topic's overrides, as in [kafkastorage_topic](topic.md#read-only).",
 					},
 					"topic_id": schema.StringAttribute{
 						Computed:            true,

@@ -13,8 +13,6 @@ const (
 	internalDescription      = "Whether Kafka marks the topic as internal, or its name starts with `__`."
 	reservedBytesDescription = "The topic's reserved size in bytes. Null if it has no size limit."
 	unboundedDescription     = "Whether the topic has no size limit."
-	overridesDescription     = "The topic's overrides, without sensitive and read-only settings, replication " +
-		"throttles and consents such as `remote.log.delete.on.disable`. Null if there are none."
 )
 
 // Descriptions that the topic and tiered storage resources share.

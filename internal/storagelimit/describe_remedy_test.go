@@ -77,7 +77,7 @@ func TestRemedy_EachAlternativeHasItsDuration(t *testing.T) {
 				"delete records after ": lasts(suggested(t, suggestedPartitions, message)*gib) + ".",
 				"rate fills in ":        lasts(6*suggested(t, suggestedBytes, message)) + ")",
 			} {
-				if strings.Contains(message, words) != hasRate || hasRate && !strings.Contains(message, words+duration) {
+				if strings.Contains(message, words) != hasRate || strings.Contains(message, words+duration) != hasRate {
 					t.Errorf("want %q only with a rate:\n%s", words+duration, message)
 				}
 			}

@@ -14,6 +14,7 @@ func TestExcess_SaysIfCompactionIsNotCounted(t *testing.T) {
 	t.Parallel()
 	const both, sentence = "cleanup.policy=compact,delete", `The plan counts compacted topic "t" as if no key repeated.`
 	raised := change("t", topic(3, 1, 31*day, unlimited, both), 850)
+	lagging := topic(3, 1, day, unlimited, "cleanup.policy=compact", "min.compaction.lag.ms=2678400000")
 	existing := func() *fixture { return small().with("t", topic(3, 1, day, unlimited, both), mib, day) }
 
 	for name, test := range map[string]struct {
@@ -27,11 +28,7 @@ func TestExcess_SaysIfCompactionIsNotCounted(t *testing.T) {
 		"beside another topic": {existing(), measured, append(several("u", 1, timed(31), 999), raised), true},
 		"uncompacted":          {small(), measured, several("t", 1, timed(31), 850), false},
 		"by its reservation":   {small(), reserved, several("t", 1, topic(3, 1, 31*day, gib, both), 850), false},
-		"by its compaction lag": {
-			small(), measured,
-			several("t", 1, topic(3, 1, day, unlimited, "cleanup.policy=compact", "min.compaction.lag.ms=2678400000"), 850),
-			false,
-		},
+		"by its backlog":       {small(), measured, several("t", 1, lagging, 850), false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, problems := test.cluster.plan(test.settings, test.changes...)
