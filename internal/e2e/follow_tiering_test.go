@@ -217,8 +217,11 @@ func leaveUncompacted(t *testing.T, f *follower) ending {
 	withPolicy := func(policy string) string {
 		return configured(tieredOn + `, "local.retention.ms" = 3600000, "cleanup.policy" = "` + policy + `"`)
 	}
-	f.ApplyConfig(tieredInConfig())
+	f.ApplyConfig(topic("t", 1, ""))
 	f.fill("t")
+
+	f.provoke(withPolicy("compact"), "Set cleanup.policy to delete again. To compact the topic instead, which deletes")
+	f.ApplyConfig(withPolicy("delete")).Omits(t, "deleted")
 
 	f.provoke(withPolicy("compact"), "Set cleanup.policy to delete, which deletes old").Omits(t, "To keep compaction")
 	f.ApplyConfig(withPolicy("delete"))

@@ -136,7 +136,7 @@ func (f *Fake) topicConfigs(info *kfake.TopicInfo) []kmsg.DescribeConfigsRespons
 
 // completeCreate adds all settings and their sources to a CreateTopics response, as Kafka has done since 2.4 (KIP-525);
 // kfake returns only the overrides. Validate-only responses are left alone, because without custom settings the fake's
-// topics have kfake's defaults, which differ from Kafka's.
+// topics have kfake's defaults, which differ from Kafka's. [Fake.TierNewTopics] needs them complete.
 func (f *Fake) completeCreate(request kmsg.Request, response kmsg.Response) bool {
 	create, ok := response.(*kmsg.CreateTopicsResponse)
 	if !ok || create.Version < 5 || validateOnly(request) && !f.tiersNewTopics.Load() {

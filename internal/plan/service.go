@@ -189,7 +189,7 @@ func adviseActiveSegment(c *Cluster, change Change) []problem.Problem {
 		}
 	}
 
-	fix := "No setting changes that: only more traffic or another storage type does."
+	fix := "No setting ends that: only more traffic or another storage type does."
 	most := retentionMs * after.Partitions / (activeMs / 2)
 	if change.Before == nil && most >= max(c.StorageOf(after).MinPartitions, 1) {
 		fix = fmt.Sprintf("Set partitions to at most %d, so that segments fill sooner.", most)

@@ -42,8 +42,8 @@ func TestCheck_ServiceRules(t *testing.T) {
 		{platform.ApsaraMQ, "abc", "", 14, 30000, "", ""},
 		// Cloud storage needs two partitions, and a partition needs 2,071 B/s.
 		{platform.ApsaraMQ, "abc", "", 3, 4200, outlive, "at most 2,"},
-		{platform.ApsaraMQ, "abc", "", 3, 4100, outlive, "No setting changes that"},
-		{platform.ApsaraMQ, "abc", "", 1, 100, outlive, "No setting changes that"},
+		{platform.ApsaraMQ, "abc", "", 3, 4100, outlive, "No setting ends that"},
+		{platform.ApsaraMQ, "abc", "", 1, 100, outlive, "No setting ends that"},
 		{platform.MSKServerless, "t", "retention.ms=3600000 cleanup.policy=compact,delete", 1, 0, "", ""},
 		{platform.MSKServerless, "t", "segment.ms=3600000", 1, 0, "Topic setting is not allowed on this platform", ""},
 		{

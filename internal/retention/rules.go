@@ -42,7 +42,7 @@ type Rules struct {
 
 // ErrCompacted is returned for a topic whose cleanup.policy is only compact.
 var ErrCompacted = errors.New("a compacted topic keeps the latest record of each key indefinitely, so it has no " +
-	"retention timeline; only request timelines for other topics")
+	"retention timeline; skip such topics")
 
 // Keys returns the settings on which the rules depend.
 func Keys() []string {

@@ -6,7 +6,6 @@ package storagelimit
 import (
 	"fmt"
 	"math/big"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -46,18 +45,6 @@ func describeCompactedReservation(l *Ledger, b *booking) string {
 		each += " and replica"
 	}
 	return fmt.Sprintf(" A compacted topic reserves %s for each %s.", readable(rule.CompactedBytes), each)
-}
-
-// describeRepeatedKeys names the topics whose size follows from their rate, although compaction may keep far less.
-func describeRepeatedKeys(l *Ledger, topics []*booking) string {
-	compacted := slices.DeleteFunc(slices.Clone(topics), func(b *booking) bool {
-		bounds := l.cluster.BoundsOf(b.state)
-		return !bounds.Compacts || bounds.CompactsOnly || describeRate(l, b) == ""
-	})
-	if len(compacted) == 0 {
-		return ""
-	}
-	return fmt.Sprintf(" The plan counts compacted %s as if no key repeated.", nameTopics(compacted))
 }
 
 // describeRate names the rate if it determines the topic's size.

@@ -169,7 +169,7 @@ func (e excess) describeCircumstances() string {
 	}
 
 	l := e.ledger
-	text := describeRepeatedKeys(l, e.growers)
+	text := e.describeRepeatedKeys()
 	switch {
 	case !e.isReserved():
 		return text + describePurge(l, e.on, &e.on.expected) + describeOtherFiles(e.on)
@@ -177,6 +177,26 @@ func (e excess) describeCircumstances() string {
 		return text + describeCompactedReservation(l, e.growers[0])
 	}
 	return text
+}
+
+// describeRepeatedKeys says so if the excess rests on the rates of topics of which compaction may keep far less.
+func (e excess) describeRepeatedKeys() string {
+	var compacted []*booking
+	var added int64
+	for _, b := range e.growers {
+		bounds := e.ledger.cluster.BoundsOf(b.state)
+		if bounds.Compacts && !bounds.CompactsOnly && describeRate(e.ledger, b) != "" {
+			compacted, added = append(compacted, b), saturating.Add(added, e.addedBy(b))
+		}
+	}
+
+	switch {
+	case len(compacted) == 0 || added < min(e.on.excess(), e.added):
+		return ""
+	case len(compacted) == 1:
+		return fmt.Sprintf(" The plan counts compacted %s as if no key repeated.", nameTopics(compacted))
+	}
+	return fmt.Sprintf(" The plan counts %d compacted topics as if no key repeated.", len(compacted))
 }
 
 func (e excess) describeFigures() string {

@@ -10,35 +10,38 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
+// A month at 850 B/s is 2.1 GiB, and the limit is 765 MiB.
 func TestExcess_SaysIfCompactionIsNotCounted(t *testing.T) {
 	t.Parallel()
-	const both, sentence = "cleanup.policy=compact,delete", `The plan counts compacted topic "t" as if no key repeated.`
-	raised := change("t", topic(3, 1, 31*day, unlimited, both), 850)
+	const both, one = "cleanup.policy=compact,delete", `compacted topic "t0"`
+	month := topic(3, 1, 31*day, unlimited, both)
 	lagging := topic(3, 1, day, unlimited, "cleanup.policy=compact", "min.compaction.lag.ms=2678400000")
-	existing := func() *fixture { return small().with("t", topic(3, 1, day, unlimited, both), mib, day) }
+	existing := func() *fixture { return small().with("t0", topic(3, 1, day, unlimited, both), mib, day) }
+	beside := func(own, other int64) []storagelimit.Proposal {
+		return append(several("u", 1, timed(31), other), several("t", 1, month, own)...)
+	}
 
 	for name, test := range map[string]struct {
 		cluster  *fixture
 		settings storagelimit.Settings
 		changes  []storagelimit.Proposal
-		want     bool
+		want     string
 	}{
-		"on a disk":            {existing(), measured, []storagelimit.Proposal{raised}, true},
-		"in a reserved budget": {existing(), reserved, []storagelimit.Proposal{raised}, true},
-		"beside another topic": {existing(), measured, append(several("u", 1, timed(31), 999), raised), true},
-		"uncompacted":          {small(), measured, several("t", 1, timed(31), 850), false},
-		"by its reservation":   {small(), reserved, several("t", 1, topic(3, 1, 31*day, gib, both), 850), false},
-		"by its backlog":       {small(), measured, several("t", 1, lagging, 850), false},
+		"on a disk":             {existing(), measured, several("t", 1, month, 850), one},
+		"in a reserved budget":  {existing(), reserved, several("t", 1, month, 850), one},
+		"several topics":        {small(), measured, several("t", 9, month, 850), "9 compacted topics"},
+		"beside a small topic":  {existing(), measured, beside(850, 10), one},
+		"beside the real cause": {existing(), measured, beside(10, 850), ""},
+		"uncompacted":           {small(), measured, several("t", 1, timed(31), 850), ""},
+		"by its reservation":    {small(), reserved, several("t", 1, topic(3, 1, 31*day, gib, both), 850), ""},
+		"by its backlog":        {small(), measured, several("t", 1, lagging, 850), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, problems := test.cluster.plan(test.settings, test.changes...)
 			got, message := verdict(problems)
 
-			isRight := strings.Contains(message, sentence)
-			if !test.want {
-				isRight = !strings.Contains(message, "no key repeated")
-			}
-			if got != rejected || !isRight {
+			_, rest, _ := strings.Cut(message, "The plan counts ")
+			if counted, _, _ := strings.Cut(rest, " as if no key repeated."); got != rejected || counted != test.want {
 				t.Errorf("%s\n%s", got, message)
 			}
 		})
