@@ -64,7 +64,8 @@ func timelineInputAttributes() map[string]schema.Attribute {
 				"reports it, otherwise 0.",
 		},
 		"storage_type": text("The topic's storage on `apsaramq`: `cloud`, `local` or `serverless`. Default: " +
-			"[the type that plans assume](../guides/apsaramq.md#when-records-are-deleted)."),
+			"`serverless` on such an instance, `local` for a compacted topic or an existing topic with several " +
+			"replicas, otherwise `cloud`."),
 		"wait_for": tfvalue.WaitForAttribute(),
 	}
 }
