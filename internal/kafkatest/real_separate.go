@@ -143,8 +143,8 @@ func (s *Separate) AwaitFailover(tb testing.TB, name string, failed *SeparateNod
 		broker := newClient(tb, []string{node.Address}).SeedBrokers()[0]
 		if err := poll(startTimeout, func() (bool, error) {
 			response, err := request.RequestWith(tb.Context(), broker)
-			if err != nil {
-				return false, err
+			if err != nil { // a busy node can miss a request
+				return false, tb.Context().Err()
 			}
 
 			leader := response.Topics[0].Partitions[0].Leader
