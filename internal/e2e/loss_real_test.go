@@ -278,3 +278,47 @@ func TestRealLoss_UsedConsentKeepsRecords(t *testing.T) {
 	w.Converge(retaining("86400000", renewed))
 	c.AwaitOffsets(t, "t", 0, func(o kafkatest.Offsets) bool { return o.Earliest == 2 })
 }
+
+// With an empty policy and without copying, the brokers keep expired records. Ending either of the two deletes them.
+func TestRealLoss_UncopiedRecordsNeedConsent(t *testing.T) {
+	testenv.SkipShort(t)
+	const records = 30
+	configuration := func(policy string, isPaused bool, consent string) string {
+		return topic("t", 1, fmt.Sprintf(`config = {
+			"remote.storage.enable" = true, "segment.bytes" = 1048576, "retention.ms" = 86400000,
+			"cleanup.policy" = %q, "remote.log.copy.disable" = %t
+		}
+		%s`, policy, isPaused, consent))
+	}
+
+	for name, test := range map[string]struct {
+		policy   string
+		isPaused bool
+		consent  string
+	}{
+		"the policy becomes delete": {"delete", true, `allow_data_loss = { "cleanup.policy" = "delete" }`},
+		"copying resumes":           {"", false, `allow_data_loss = { "remote.log.copy.disable" = "false" }`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c, rounds := freshReal(t, realTiered), int64(0)
+			expiring := map[string]string{"retention.ms": "1"}
+			c.create(kafkatest.RealTopic{Name: "sentinel", Partitions: 1, Settings: expiring})
+
+			w := tftest.WithProvider(t, protected(c))
+			w.ConvergeWithWarnings(configuration("", true, ""))
+			c.do(func(ctx context.Context) error {
+				return kafkatest.WriteAged(ctx, c.Bootstrap(), "t", lossRecord, kafkatest.Every(8*time.Hour, records))
+			})
+
+			w.Write(configuration(test.policy, test.isPaused, ""))
+			w.Apply(tftest.Failure).Contains(t, titleNotAllowed, "Kafka deletes up to", test.consent)
+			c.awaitRetentionCheck(&rounds)
+			if left := c.ConsumeAll(t, "t"); left != records {
+				t.Errorf("%d of %d records are left", left, records)
+			}
+
+			w.ApplyConfig(configuration(test.policy, test.isPaused, test.consent)).Contains(t, titleDeletes)
+			c.AwaitOffsets(t, "t", 0, func(o kafkatest.Offsets) bool { return o.Earliest > 0 })
+		})
+	}
+}
