@@ -109,3 +109,36 @@ func TestUnhealthyBroker_LateDeletionSparesTheNewTopic(t *testing.T) {
 	}
 	w.Plan(tftest.NoChanges).Omits(t, "Warning")
 }
+
+// The topic stores 70 MiB, of which each of the last two days has added 30. Keeping 14 days fits the limit of 255 MiB
+// at the week's average, but not at that rate.
+func TestUnhealthyBroker_FailedSearchKeepsTheAverageAndWarns(t *testing.T) {
+	t.Parallel()
+	fake := smallDisks(t, map[string]int64{"t": 70 << 20})
+	quiet := kafkatest.Every(time.Hour, 7*24)[:5*24]
+	fake.WriteAged(t, "t", 1, append(quiet, kafkatest.Every(4*time.Minute, 2*24*15)...))
+	keeping := func(days int64) string {
+		return configured(fmt.Sprintf(`"segment.ms" = 3600000, "retention.ms" = %d`, days*86_400_000))
+	}
+
+	w := limitedWorkspace(t, fake, "kafka")
+	w.ApplyConfig(keeping(7))
+	w.ExpectError(keeping(14), titleLimit)
+
+	interrupted := func(configuration string, code int) tftest.Result {
+		aDay := kafkatest.Fault{Request: "ListOffsets", Code: "UNKNOWN_SERVER_ERROR", Skip: 4, Times: 1}
+		defer fake.Fail(t, aDay)()
+
+		w.Write(configuration)
+		return w.Plan(code)
+	}
+
+	const warning = `The growth of topic "t" may be underestimated`
+	interrupted(keeping(30), tftest.Failure).Contains(t, titleLimit)
+	if got := interrupted(keeping(14), tftest.Changes); got.Count(warning) != 1 || got.Count("similar") > 0 {
+		t.Errorf("want one warning:\n%s", got.Text)
+	}
+
+	w.Env["KAFKASTORAGE_ENFORCEMENT"] = "strict"
+	interrupted(keeping(14), tftest.Failure).Contains(t, warning)
+}

@@ -14,14 +14,16 @@ import (
 )
 
 // report returns what the provider makes of the brokers' results.
-func (w *world) report() *fixture {
+func (w *world) report() *fixture { return w.reportDuring(&outage{}) }
+
+func (w *world) reportDuring(o *outage) *fixture {
 	f := newFixture(int64(len(w.brokers)), make([]int64, w.disksPerBroker())...)
 	f.Brokers, f.Capabilities.CheckIntervalMs = w.brokers, hour
 	for i, size := range w.sizes {
 		f.resize(i, size, w.nonKafka[i])
 	}
 
-	leaders := simulatedLeaders{now: w.now, topics: map[string]*simulatedTopic{}}
+	leaders := simulatedLeaders{now: w.now, topics: map[string]*simulatedTopic{}, outage: o}
 	for _, t := range w.topics {
 		state := t.state()
 		for id := range t.logs {
@@ -65,15 +67,30 @@ func (w *world) report() *fixture {
 type simulatedLeaders struct {
 	now    int64
 	topics map[string]*simulatedTopic
+	outage *outage
+}
+
+// outage makes the first partitions of each topic fail some consecutive lookups. The zero value fails none.
+type outage struct {
+	partitions  int32
+	first, last int // counted from 1
+	sent        []traffic.Lookup
+}
+
+// fails is about the lookup that was sent last.
+func (o *outage) fails(partition int32) bool {
+	return partition < o.partitions && o.first <= len(o.sent) && len(o.sent) <= o.last
 }
 
 func (l simulatedLeaders) LookUp(
 	lookup traffic.Lookup, partitions []measurement.Partition,
 ) map[measurement.Partition]traffic.Result {
+	l.outage.sent = append(l.outage.sent, lookup)
+
 	results := map[measurement.Partition]traffic.Result{}
 	for _, id := range partitions {
 		t := l.topics[id.Topic]
-		if t.damage.fails(lookup, id.ID) {
+		if t.damage.fails(lookup, id.ID) || l.outage.fails(id.ID) {
 			results[id] = traffic.Result{Err: errors.New("no result")}
 		} else {
 			results[id] = l.find(lookup, t, &t.logs[id.ID])

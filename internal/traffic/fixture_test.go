@@ -161,7 +161,7 @@ func failing(position traffic.Position, ageMs int64) func(traffic.Lookup, measur
 	}
 }
 
-// timedOut fails the lookups that the provider skips after request_timeout.
+// timedOut fails the lookups that only refine a rate.
 func timedOut(lookup traffic.Lookup, _ measurement.Partition) bool { return lookup.IsOptional }
 
 func keeping(hours int64) topicconfig.Settings {
