@@ -110,6 +110,22 @@ func TestTokenFile_IsReread(t *testing.T) {
 	}
 }
 
+func TestTokenFile_IsDecoded(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "token")
+	for name, test := range map[string]struct{ content, want string }{
+		"UTF-8 with a byte order mark": {"\ufeffa.b\r\n", "a.b"},
+		"UTF-16, little-endian":        {"\xff\xfea\x00.\x00b\x00\r\x00\n\x00", "a.b"},
+		"UTF-16, big-endian":           {"\xfe\xff\x00a\x00.\x00b\x00\n", "a.b"},
+		"UTF-16 without a mark":        {"a\x00.\x00b\x00", "a.b"},
+		"only a mark":                  {"\xff\xfe\r\x00\n\x00", ""},
+	} {
+		writeFile(t, file, test.content)
+		if token, err := readToken(file); token != test.want || (err == nil) != (test.want != "") {
+			t.Errorf("%s: %q, %v", name, token, err)
+		}
+	}
+}
+
 func TestParseMechanism_AcceptsCommonSpellings(t *testing.T) {
 	for text, want := range map[string]Mechanism{
 		"PLAIN": Plain, "SCRAM-SHA-256": ScramSHA256, "scram-sha512": ScramSHA512, "OAuthBearer": OAuthBearer,
@@ -161,7 +177,7 @@ func TestOAuth_AcceptsATokenWithItsScheme(t *testing.T) {
 		if string(sent) != "n,,\x01auth=Bearer a.b.c\x01\x01" {
 			t.Errorf("%q, %v", sent, err)
 		}
-		if settings.Token.IsSet() && redact("a.b.c", config.secrets()) != hidden {
+		if redact("a.b.c", config.secrets()) != hidden {
 			t.Error("an error could repeat the token")
 		}
 	}
