@@ -16,6 +16,27 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/tftest"
 )
 
+func TestReport_ShowsNoSettingWithTwoEqualValues(t *testing.T) {
+	t.Parallel()
+	with := func(settings string) string { return topic("orders", 12, "config = { "+settings+" }") }
+	const week = `"retention.ms" = 604800000, `
+
+	expectReports(t, with(week), "", []reportCase{
+		{
+			name: "a default is written", provider: onDisks, planned: with(week + `"local.retention.bytes" = -2`),
+			want: []string{"| `local.retention.bytes` keeps its value |"},
+		},
+		{
+			name: "a default is removed, beside a change", provider: onDisks, planned: with(`"segment.ms" = 86400000`),
+			want: []string{"| `segment.ms` 7 days → 1 day<br>`retention.ms` keeps its value |"},
+		},
+		{
+			name: "rounding would hide the change", provider: onDisks, planned: with(`"retention.ms" = 604800001`),
+			want: []string{"| `retention.ms` 604,800,000 → 604,800,001 |"},
+		},
+	})
+}
+
 func TestReport_AgreesWithTheWarnings(t *testing.T) {
 	t.Parallel()
 	const compact = `"cleanup.policy" = "compact"`

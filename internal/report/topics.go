@@ -121,14 +121,38 @@ func (t Topic) describeChange(lines int) string {
 
 	// What can delete records must not be among the settings that are omitted.
 	keys := slices.SortedFunc(maps.Keys(t.Before), func(a, b string) int {
-		mayLose := func(key string) int64 { return flag(slices.Contains(plan.LossSettings(), key)) }
-		return cmp.Or(cmp.Compare(mayLose(b), mayLose(a)), cmp.Compare(a, b))
+		mayLose := func(key string) int64 { return flag(slices.Contains(plan.ConsentSettings(), key)) }
+		return cmp.Or(
+			cmp.Compare(flag(t.keepsValue(a)), flag(t.keepsValue(b))), cmp.Compare(mayLose(b), mayLose(a)),
+			cmp.Compare(a, b))
 	})
 
 	return cellLines(keys, lines, func(key string) string {
-		return fmt.Sprintf("%s %s → %s",
-			cellCode(clip(key, 2*cellColumns)), describeValue(t.Before, key), describeValue(t.After, key))
+		return cellCode(clip(key, 2*cellColumns)) + " " + t.describeEdit(key)
 	})
+}
+
+// keepsValue reports whether the plan only writes or removes an override that equals the default.
+func (t Topic) keepsValue(key string) bool {
+	after, isKnown := t.After[key]
+	return isKnown && topicconfig.Equal(key, t.Before[key], after)
+}
+
+func (t Topic) describeEdit(key string) string {
+	if t.keepsValue(key) {
+		return "keeps its value"
+	}
+	if before, after := describeValue(t.Before, key), describeValue(t.After, key); before != after {
+		return before + " → " + after
+	}
+
+	// Rounding or clipping has hidden the difference.
+	was, oldErr := t.Before.Integer(key)
+	is, newErr := t.After.Integer(key)
+	if oldErr != nil || newErr != nil {
+		return "changes"
+	}
+	return grouped(was) + " → " + grouped(is)
 }
 
 func describeValue(settings topicconfig.Settings, key string) string {
