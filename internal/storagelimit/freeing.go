@@ -42,11 +42,13 @@ func (e excess) freeing() (deleted, shrunk []*booking) {
 	}
 
 	deleted = holders(func(b *booking) bool { return b.change.Deletes })
-	shrunk = holders(func(b *booking) bool { return e.on.isStorage() && !b.change.Deletes && l.shrinks(b) })
+	shrunk = holders(func(b *booking) bool {
+		return e.on.isStorage() && !b.change.Deletes && l.shrinks(b) && e.countsLessAfterwards(b)
+	})
 	return deleted, shrunk
 }
 
-// shrinks reports whether the planned settings of an existing topic need less storage.
+// shrinks reports whether the planned settings of an existing topic allow less than its current ones.
 func (l *Ledger) shrinks(b *booking) bool {
 	if len(b.change.States) == 0 {
 		return false
@@ -56,9 +58,20 @@ func (l *Ledger) shrinks(b *booking) bool {
 	return after.Replicas < before.Replicas || before.RetainsMoreThan(after)
 }
 
-// fitsOnceFreed reports whether the limits hold if some topics count as in a report's column Afterwards. The others
-// count as in the verdict, as they will in the next plan.
-func (e excess) fitsOnceFreed(topics []*booking) bool {
+// countsLessAfterwards reports whether applying a topic's change makes room on an exceeded limit. A shorter retention
+// frees nothing of a reservation, for example.
+func (e excess) countsLessAfterwards(b *booking) bool {
+	for on, by := range e.shiftsOf([]*booking{b}) {
+		if on.judge() != withinLimit && on.excess() > 0 && by.after.value() < 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// shiftsOf counts some topics as in a report's column Afterwards. The others count as in the verdict, as they will in
+// the next plan.
+func (e excess) shiftsOf(topics []*booking) shifts {
 	l, moved := e.ledger, shifts{}
 	for _, on := range e.limits {
 		moved[on] = &shift{}
@@ -71,8 +84,12 @@ func (e excess) fitsOnceFreed(topics []*booking) bool {
 		}
 		l.bookOutcome(moved, b, outcome)
 	}
+	return moved
+}
 
-	for on, by := range moved {
+// fitsOnceFreed reports whether the limits hold once the changes of some topics are applied.
+func (e excess) fitsOnceFreed(topics []*booking) bool {
+	for on, by := range e.shiftsOf(topics) {
 		if on.judge() != withinLimit && by.after.exceeds(on.expected.leftOf(on.limit)) {
 			return false
 		}
