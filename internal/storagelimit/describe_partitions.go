@@ -55,6 +55,12 @@ func (l *Ledger) describePartitionCost(r *remedy) string {
 	if !isKnown {
 		return text
 	}
+
+	limit, _ := p.with.Rules.RetentionBytes.Bounded()
+	if busiestMs, isUneven := p.timeToFillBusiest(limit, cut.partitions); isUneven {
+		return text + " If the busiest partition keeps its rate, Kafka can delete its records after " +
+			formatFillTime(busiestMs) + "."
+	}
 	return text + fmt.Sprintf(" With %s and a total rate of %s, Kafka can delete records after %s.",
 		units.Count(cut.partitions, "partition"), perSecond(p.total.Expected), formatFillTime(keptMs))
 }
@@ -131,4 +137,19 @@ func (p projection) timeToFill(bytes, partitions int64) (ms int64, isKnown bool)
 		return retention.Never, p.isKnown && p.total.High == 0 // in its first day, a busy topic only has a high rate
 	}
 	return saturating.MulDiv(saturating.Mul(bytes, partitions), units.DayMs, p.total.Expected), p.isKnown
+}
+
+// timeToFillBusiest returns how long the busiest partition takes to get some bytes, if its rate is over 1.5 times the
+// average. It keeps that rate among more partitions, as it does if one key causes it.
+func (p projection) timeToFillBusiest(bytes, partitions int64) (ms int64, isUneven bool) {
+	var busiest int64
+	for id := range p.state.Partitions {
+		_, r := p.partition(id)
+		busiest = max(busiest, r.Expected)
+	}
+
+	if busiest == 0 || busiest <= saturating.MulDiv(p.total.Expected, 3, 2*min(partitions, p.state.Partitions)) {
+		return 0, false
+	}
+	return saturating.MulDiv(bytes, units.DayMs, busiest), true
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
@@ -133,5 +134,48 @@ func TestPartitionCost_IsInAShortenedError(t *testing.T) {
 	_, problems := small().plan(strict, several("t", 2, sized(3, 1, 360), 0)...)
 	if len(problems) != 2 || !strings.Contains(problems[1].Detail, "or add capacity."+costOf(`topic "t1"`)) {
 		t.Errorf("%+v", problems)
+	}
+}
+
+// writtenAt adds the topic "t", whose partitions have had the given MiB on each of two days.
+func (f *fixture) writtenAt(state plan.State, mebibytesPerDay ...int64) *fixture {
+	f.Topics["t"] = state
+	for id, rate := range mebibytesPerDay {
+		bytes := 2 * rate * mib
+		offsets := measurement.Offsets{End: bytes, RecentAgeMs: 2 * day, OldestAgeMs: 2 * day}
+		f.addPartition("t", []int{id % len(f.Brokers)}, bytes, offsets)
+	}
+	return f
+}
+
+// The topic gets 60 MiB a day. The suggested 120 MiB last 4 days at 30 MiB a day, 7.5 at 16, and 12 at the average.
+// Today's 60 MiB last half as long, or 8 days if the traffic is divided among eight partitions.
+func TestFillTime_IsThatOfAMuchBusierPartition(t *testing.T) {
+	t.Parallel()
+	capped := func(partitions, mebibytes int64) plan.State { return topic(partitions, 1, 30*day, mebibytes*mib) }
+	eightPartitions := measured
+	eightPartitions.MaxPartitions = 8
+
+	for _, test := range []struct {
+		rates           []int64
+		limit, afterCut string
+	}{
+		{[]int64{6, 30, 6, 6, 6, 6}, "the busiest partition can fill in 4 days", "its records after 2 days"},
+		{
+			[]int64{16, 9, 9, 9, 9, 8},
+			"the busiest partition can fill in 7 days 12 hours", "its records after 3 days 18 hours",
+		},
+		{[]int64{15, 9, 9, 9, 9, 9}, "the topic's rate fills in 12 days", "delete records after 8 days"},
+		{[]int64{10, 10, 10, 10, 10, 10}, "the topic's rate fills in 12 days", "delete records after 8 days"},
+	} {
+		f := newFixture(3, 100*gib).writtenAt(capped(6, 60), test.rates...)
+
+		_, problems := f.plan(reserved, change("t", capped(6, 200), 0))
+		_, message := verdict(problems)
+		expectLineEnd(t, message, "(120.0 MiB, which "+test.limit+").")
+
+		_, problems = f.plan(eightPartitions, change("t", capped(12, 60), 0))
+		_, message = verdict(problems)
+		expectLineEnd(t, message, test.afterCut+".")
 	}
 }

@@ -62,13 +62,21 @@ func (l *Ledger) describeOptions(options []option) string {
 	return strings.Join(alternatives, ", or ")
 }
 
-// describeFillTime says how long an average partition takes to fill a size limit, if the rate is known. It omits a time
-// beyond the horizon, unless the size limit then shortens the retention.
+// describeFillTime says how long a partition takes to fill a size limit, if the rate is known. It omits a time beyond
+// the horizon, unless the size limit then shortens the retention.
 func (l *Ledger) describeFillTime(a assignment) string {
 	p := a.booking.projection(l.cluster)
 	keptMs, isKnown := p.timeToFill(a.value, p.with.Partitions)
+	busiestMs, isUneven := p.timeToFillBusiest(a.value, p.with.Partitions)
+	if isUneven {
+		keptMs = busiestMs
+	}
+
 	if a.dial != sizeDial || !isKnown || keptMs >= retention.HorizonMs && !isShorter(keptMs, p.with.RetentionMs) {
 		return ""
+	}
+	if isUneven {
+		return ", which the busiest partition can fill in " + formatFillTime(keptMs)
 	}
 
 	rate := "this rate"
