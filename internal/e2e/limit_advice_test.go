@@ -183,3 +183,35 @@ func TestAdvice_SaysWhatFewerPartitionsCost(t *testing.T) {
 		"With 4 partitions and a total rate of 800.0 KiB/s, Kafka can delete records after 3 days.")
 	w.ExpectPlan(topic("t", 4, week), "1 to add")
 }
+
+// The guide's example. Each partition of "logs" stores 24.25 GiB, and an eighth day adds 2 GiB, so it has to keep less
+// than 30 GiB.
+func TestAdvice_FirstSizeLimitInAnEarlierApplyEndsTheWarning(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	const limit, uselessLimit = `"retention.bytes" = 32212254720`, `"retention.bytes" = 64424509440`
+
+	for enforcement, code := range map[string]int{"error": tftest.Changes, "strict": tftest.Failure} {
+		t.Run(enforcement, func(t *testing.T) {
+			w := limitedWorkspace(t, sandboxCluster(t), "kafka", `enforcement = "`+enforcement+`"`)
+			w.ApplyConfig(keptFor("logs", 7, "", ""))
+
+			for planned, advice := range map[string]string{
+				"":           "set a size limit (retention.bytes) in an earlier apply",
+				limit:        "set the planned size limit in an earlier apply",
+				uselessLimit: "set a lower size limit (retention.bytes) in an earlier apply",
+			} {
+				w.Write(keptFor("logs", 8, planned, ""))
+				w.Plan(code).Contains(t, titleMayRunOut, advice)
+			}
+
+			file := reportTo(w)
+			for _, days := range []int{7, 8} {
+				w.Write(keptFor("logs", days, limit, ""))
+				w.Plan(tftest.Changes, "-out=saved").Omits(t, "Warning")
+				file.take().Contains(t, "no records are deleted")
+				w.ExpectSavedPlanToApply().Omits(t, "Warning")
+			}
+		})
+	}
+}

@@ -91,12 +91,14 @@ func (l *Ledger) raisedBy(b *booking, on *constraint) int64 {
 func (e excess) explain(found problem.Problem, seen coverage) problem.Problem {
 	l := e.ledger
 	var advice *remedy
+	var segments string
 	if seen == wholePlan {
 		advice = l.remedyFor(e.on)
+		segments = e.describeSegments(e.growers[0], advice)
 	}
 
 	found.Headline = e.describeCause()
-	found.Detail = found.Headline + e.describeCircumstances() + "\n" +
+	found.Detail = found.Headline + e.describeCircumstances() + segments + "\n" +
 		e.describeFix(advice, seen, found.Severity) + "\n" + e.describeFigures()
 	if e.on.judge() != exceeded {
 		return found
