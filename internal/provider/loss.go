@@ -124,7 +124,8 @@ func (l *lossChecker) checkTieredStorage(ctx context.Context, c *clusterInfo, na
 ) ([]problem.Problem, measuredLoss) {
 	problems, measured := l.checkSettings(ctx, c, name, after, plan.Consent{}, l.settings.DataLossProtection)
 	if problem.HasError(problems) {
-		problems[0].Detail += "\nThis resource has no allow_data_loss, so manage tiered storage in the topic's config."
+		problems[0].Detail += "\nThe tiered storage resource has no allow_data_loss, so undo its change, or manage " +
+			"tiered storage in the topic's config."
 	}
 	return problems, measured
 }
