@@ -24,11 +24,11 @@ func TestReport_ShowsNoSettingWithTwoEqualValues(t *testing.T) {
 	expectReports(t, with(week), "", []reportCase{
 		{
 			name: "a default is written", provider: onDisks, planned: with(week + `"local.retention.bytes" = -2`),
-			want: []string{"| `local.retention.bytes` keeps its value |"},
+			want: []string{"| `local.retention.bytes` keeps its effective value |"},
 		},
 		{
 			name: "a default is removed, beside a change", provider: onDisks, planned: with(`"segment.ms" = 86400000`),
-			want: []string{"| `segment.ms` 7 days → 1 day<br>`retention.ms` keeps its value |"},
+			want: []string{"| `segment.ms` 7 days → 1 day<br>`retention.ms` keeps its effective value |"},
 		},
 		{
 			name: "rounding would hide the change", provider: onDisks, planned: with(`"retention.ms" = 604800001`),

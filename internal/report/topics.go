@@ -140,7 +140,7 @@ func (t Topic) keepsValue(key string) bool {
 
 func (t Topic) describeEdit(key string) string {
 	if t.keepsValue(key) {
-		return "keeps its value"
+		return "keeps its effective value"
 	}
 	if before, after := describeValue(t.Before, key), describeValue(t.After, key); before != after {
 		return before + " → " + after

@@ -24,8 +24,8 @@ func (e excess) describeSegments(b *booking, fix *remedy) string {
 	if active < retained || !e.savesWithSegment(b, half.of(active)) {
 		return ""
 	}
-	return fmt.Sprintf(" Each partition of topic %q counts with an active segment of %s, so a %q below that can save "+
-		"storage.", b.topic.name, readable(active), topicconfig.SegmentBytes)
+	return fmt.Sprintf(" Each partition of topic %q needs up to %s for its active segment, so a %q below that can "+
+		"save storage.", b.topic.name, readable(active), topicconfig.SegmentBytes)
 }
 
 func (r *remedy) lowersSegments() bool {

@@ -26,8 +26,8 @@ func namedSegment(t *testing.T, f *fixture, settings storagelimit.Settings, plan
 		t.Fatalf("got %q: %s", got, message)
 	}
 
-	_, rest, _ := strings.Cut(message, "an active segment of ")
-	size, _, _ := strings.Cut(rest, ",")
+	_, rest, _ := strings.Cut(message, "needs up to ")
+	size, _, _ := strings.Cut(rest, " for its active segment")
 	return size
 }
 

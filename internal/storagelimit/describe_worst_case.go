@@ -6,6 +6,7 @@ package storagelimit
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
@@ -120,7 +121,7 @@ func (l *Ledger) firstLimitKey(b *booking) (string, bool) {
 func (l *Ledger) howToLimitFirst(on *constraint, b *booking, key string) string {
 	which := "a"
 	if l.cluster.BoundsOf(b.state).HasSizeLimit() {
-		if l.fitsOnceLimited(on, b) {
+		if l.fitsOnceLimited(on) {
 			return "set the planned size limit in an earlier apply, without the topic's other changes"
 		}
 		which = "a lower"
@@ -131,16 +132,34 @@ func (l *Ledger) howToLimitFirst(on *constraint, b *booking, key string) string 
 	if isLocal(key) { // the remote tier keeps the records
 		return text
 	}
-	return text + ". Kafka deletes the records beyond that limit, so choose more than the largest partition has to keep"
+	return text + ". Kafka deletes the records beyond that limit, so set it just above what the largest partition needs"
 }
 
-// fitsOnceLimited reports whether the worst case would fit if the topic already had its planned size limit.
-func (l *Ledger) fitsOnceLimited(on *constraint, b *booking) bool {
-	limited, planned := *b.topic, l.cluster.BoundsOf(b.state)
-	limited.Bounds.RetentionBytes = planned.RetentionBytes
-	limited.Bounds.Rules.RetentionBytes = planned.Rules.RetentionBytes
-	limited.Bounds.Rules.LocalBytes = planned.Rules.LocalBytes
+// fitsOnceLimited reports whether the plan and its worst case would fit if its first size limits were already applied.
+func (l *Ledger) fitsOnceLimited(on *constraint) bool {
+	var edits []*booking
+	for _, b := range l.bookings {
+		if !l.cluster.BoundsOf(b.state).HasSizeLimit() {
+			continue
+		}
+		if _, isFirst := l.firstLimitKey(b); isFirst {
+			edits = append(edits, l.evaluate(l.withPlannedLimit(b), b.change))
+		}
+	}
 
-	defer l.try(l.evaluate(&limited, b.change))()
-	return !on.worst.exceeds(on.full)
+	defer l.try(edits...)()
+	return l.settings.accepts(l.storage) && !on.worst.exceeds(on.full)
+}
+
+// withPlannedLimit returns a topic after an apply that only sets its size limit.
+func (l *Ledger) withPlannedLimit(b *booking) *topic {
+	limits := maps.Clone(b.state.Settings)
+	maps.DeleteFunc(limits, func(key, _ string) bool {
+		return key != topicconfig.RetentionBytes && key != topicconfig.LocalRetentionBytes
+	})
+
+	t := *b.topic
+	t.state = l.cluster.With(t.state, topicconfig.Alteration{Set: limits})
+	t.Bounds, t.reserved = l.cluster.BoundsOf(t.state), reserve(l.cluster, t.state)
+	return &t
 }

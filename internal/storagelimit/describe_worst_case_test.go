@@ -4,10 +4,14 @@
 package storagelimit_test
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/measurement"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/plan"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/platform"
+	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/storagelimit"
 )
 
 // Each partition got 20 MiB in its first two hours. A few such days would fill its disk of 300 MiB.
@@ -23,7 +27,7 @@ func TestWorstCase_AsksForAFirstSizeLimitInAnEarlierApply(t *testing.T) {
 	}{
 		"no size limit": {
 			timed(3), timed(4), platform.Kafka, "(retention.bytes)" + earlier + " Kafka deletes the records beyond " +
-				"that limit, so choose more than the largest partition has to keep.",
+				"that limit, so set it just above what the largest partition needs.",
 		},
 		"a tiered topic":        {tieredFor(3), tieredFor(4), platform.Kafka, "(local.retention.bytes)" + earlier},
 		"tiering only begins":   {timed(3), tieredFor(4), platform.Kafka, "retention or set a size limit."},
@@ -38,5 +42,26 @@ func TestWorstCase_AsksForAFirstSizeLimitInAnEarlierApply(t *testing.T) {
 			_, message := verdict(problems)
 			expectLineEnd(t, message, test.want)
 		})
+	}
+}
+
+// Two size limits of 130 MiB fit a disk of 300 MiB. With their segments, they reserve 804 MiB, where 765 are allowed.
+func TestWorstCase_OnlyKeepsPlannedSizeLimitsThatFitTogether(t *testing.T) {
+	t.Parallel()
+	limited := topic(3, 1, 4*day, 130*mib)
+
+	for want, settings := range map[string]storagelimit.Settings{"the planned": measured, "a lower": reserved} {
+		f := small()
+		for _, name := range []string{"a", "b"} {
+			f.with(name, timed(3), 90*mib, 0).offsets(name, measurement.Offsets{
+				End: 90, RecentAgeMs: 3 * day, OldestAgeMs: 3 * day, Days: []int64{80, 5, 5, 0, 0, 0, 0},
+			})
+		}
+
+		other := change("new", sized(1, 1, 5), 1)
+		_, problems := f.plan(settings, change("a", limited, 0), change("b", limited, 0), other)
+		if got := fmt.Sprint(problems); !strings.Contains(got, "or set "+want+" size limit") {
+			t.Errorf("want %s size limit: %s", want, got)
+		}
 	}
 }

@@ -58,15 +58,11 @@ func (l *Ledger) shrinks(b *booking) bool {
 	return after.Replicas < before.Replicas || before.RetainsMoreThan(after)
 }
 
-// countsLessAfterwards reports whether applying a topic's change makes room on an exceeded limit. A shorter retention
-// frees nothing of a reservation, for example.
+// countsLessAfterwards reports whether applying a topic's change frees at least 1% of what it holds on the constraint.
+// A shorter retention frees nothing of a reservation, except for what a full topic gets between two retention checks.
 func (e excess) countsLessAfterwards(b *booking) bool {
-	for on, by := range e.shiftsOf([]*booking{b}) {
-		if on.judge() != withinLimit && on.excess() > 0 && by.after.value() < 0 {
-			return true
-		}
-	}
-	return false
+	freed := -e.shiftsOf([]*booking{b})[e.on].after.value()
+	return freed > 0 && freed >= percentOf(e.on.heldBy(b), 1)
 }
 
 // shiftsOf counts some topics as in a report's column Afterwards. The others count as in the verdict, as they will in

@@ -41,8 +41,8 @@ func TestFreeing_OnlyNamesTopicsThatThenCountLess(t *testing.T) {
 		"a shorter local retention": {
 			keeping(7, 40, tiers), keeping(7, 40, tiers, "local.retention.ms=86400000"), "measured disks",
 		},
-		"a compacted topic's retention":  {keeping(7, 40, compacts), keeping(1, 40, compacts), ""},
-		"a compacted topic's size limit": {keeping(7, 40, compacts), keeping(7, 4, compacts), "reserved measured disks"},
+		"a compacted topic's retention": {keeping(7, 40, compacts), keeping(1, 40, compacts), ""},
+		"a compacted topic's limit":     {keeping(7, 40, compacts), keeping(7, 4, compacts), "reserved measured disks"},
 	} {
 		for kind, limit := range limits {
 			f := newFixture(3, limit.diskBytes).aged("t", test.before, 2*mib, 7*day)
@@ -59,6 +59,22 @@ func TestFreeing_OnlyNamesTopicsThatThenCountLess(t *testing.T) {
 			if !strings.Contains(message, want) {
 				t.Errorf("%s, %s: want %q in:\n%s", name, kind, want, message)
 			}
+		}
+	}
+}
+
+// "t" is at its size limit, so it counts minutes of traffic beyond its reservation on the disks.
+func TestFreeing_OmitsTheRetentionOfAFullReservation(t *testing.T) {
+	t.Parallel()
+	for _, budgetPercent := range []int64{85, 100} {
+		f := small().aged("t", sized(3, 1, 40), 6*mib, 7*day).idle("gone", sized(3, 1, 150), 150*mib)
+		settings := reserved
+		settings.LimitPercent, settings.DiskLimitPercent = budgetPercent, 85
+
+		_, problems := f.plan(settings, storagelimit.Proposal{Topic: "gone", Deletes: true},
+			change("t", topic(3, 1, day, 40*mib), 0), change("new", sized(3, 1, 80), 0))
+		if _, message := verdict(problems); !strings.Contains(message, `also deletes topic "gone", but`) {
+			t.Error(message)
 		}
 	}
 }
