@@ -231,6 +231,11 @@ func TestReport_DeniesNoLossWithoutTheDefaults(t *testing.T) {
 	report.Contains(t, "**Data loss was not checked** for 1 topic")
 	report.Omits(t, deniesLoss)
 
+	// This override equals Kafka's default, but the cluster may have another.
+	alter(t, fake, "t", map[string]string{"retention.ms": "604800000"})
+	w.Plan(tftest.Changes)
+	file.take().Contains(t, "`retention.ms` 7 days → unknown")
+
 	w.Env["KAFKASTORAGE_DATA_LOSS_PROTECTION"] = "true"
 	w.Plan(tftest.Failure).Contains(t, "Error: "+titleNotAllowed, "a default that cannot be read")
 }

@@ -158,6 +158,11 @@ func (t *reportedTopic) addEdits(c *clusterInfo, result topicResult) (mayLose bo
 	}
 
 	// A removed setting falls back to a default, which can be anything if it cannot be read.
+	for _, key := range change.Settings.Remove {
+		if c.snapshot.Defaults.Denied != nil && topicconfig.Equal(key, t.Before[key], t.After[key]) {
+			delete(t.After, key) // otherwise the report would claim that it keeps its value
+		}
+	}
 	t.isLossUnchecked = t.isLossUnchecked || c.snapshot.Defaults.Denied != nil && change.RejectRemovals() != nil
 	_, loses := c.Loss(t.Name, after)
 	return loses && !result.measured.IsChecked || change.UnknownLossSetting() != ""
