@@ -18,12 +18,14 @@ import (
 )
 
 // The guide's topic gets 2 MiB a day in one partition. Its local day fits on a disk of 10 MiB, but its week does not.
+// The old records nearly fill its size limit, and the new ones would exceed it.
 func TestRealDocs_EndingTieringLosesNoRecords(t *testing.T) {
 	testenv.SkipShort(t)
 	const (
 		oldRecords, newRecords = 26, 3
 		recordBytes            = mebibyte / 2
 		roomyDiskMiB           = 1 << 20
+		sizeLimit              = `"retention.bytes" = 13893632` // 26.5 records
 	)
 
 	page := docs("guides/tiered-storage.md")
@@ -35,12 +37,15 @@ func TestRealDocs_EndingTieringLosesNoRecords(t *testing.T) {
 		return setting
 	}
 
-	example := blockWith(page, `"orders"`)
-	withoutCopying := strings.Replace(regexp.MustCompile(`.*"local\.retention\..*\n`).ReplaceAllString(example, ""),
+	example := regexp.MustCompile(`"local\.retention\.bytes".*`).
+		ReplaceAllString(blockWith(page, `"orders"`), sizeLimit)
+	stillLimited := strings.Replace(regexp.MustCompile(`.*"local\.retention\..*\n`).ReplaceAllString(example, ""),
 		tieredOn, strings.Join([]string{
 			tieredOn, printed(`"remote.log.copy.disable" = true`),
 			printed(`"local.retention.ms" = -2`), printed(`"local.retention.bytes" = -2`),
 		}, "\n"), 1)
+	noSizeLimit := printed(`"retention.bytes" = -1`)
+	withoutCopying := strings.Replace(stillLimited, sizeLimit, noSizeLimit, 1)
 	withoutTiering := strings.NewReplacer(
 		tieredOn, printed(`"remote.storage.enable" = false`),
 		"config = {", printed("delete_remote_data_on_disable = true")+"\nconfig = {",
@@ -64,8 +69,15 @@ func TestRealDocs_EndingTieringLosesNoRecords(t *testing.T) {
 	w.ExpectError(withoutCopying, titleLimit, "would fill broker")
 
 	c.Relay.SetDisks(roomyDiskMiB*mebibyte, 0)
-	w.Converge(withoutCopying)
+	w.ExpectPlan(stillLimited, "Warning: "+titleMayDelete)
+	w.ApplyConfig(withoutCopying).Omits(t, "Warning")
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
+
 	write(make([]time.Duration, newRecords))
+	c.create(kafkatest.RealTopic{
+		Name: "sentinel", Partitions: 1, Settings: map[string]string{"retention.ms": "1"},
+	})
+	c.awaitRetentionCheck(new(int64))
 	if n := c.ConsumeAll(t, "orders"); n != oldRecords+newRecords {
 		t.Errorf("read %d records after step 1", n)
 	}
@@ -80,8 +92,9 @@ func TestRealDocs_EndingTieringLosesNoRecords(t *testing.T) {
 	c.keep("orders", 7*oneDay)
 
 	w.Apply(tftest.Success).Omits(t, "Warning")
+	w.ApplyConfig(strings.Replace(withoutTiering, noSizeLimit, sizeLimit, 1)).Omits(t, "Warning")
 	w.Plan(tftest.NoChanges)
 	if n := c.ConsumeAll(t, "orders"); n != newRecords {
-		t.Errorf("read %d records after step 3", n)
+		t.Errorf("read %d records after step 4", n)
 	}
 }

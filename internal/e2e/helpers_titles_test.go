@@ -61,6 +61,7 @@ const (
 	titleConsent            = "Disabling tiered storage deletes remote data"
 	titleNotAllowed         = "Data loss is not allowed"
 	titleDeletes            = "Records will be deleted"
+	titleMayDelete          = "Records may be deleted"
 	titleTwoOwners          = "Tiered storage setting is managed by two resources"
 	titleTieringUnsupported = "Platform does not support tiered storage settings"
 	titleCannotDisable      = "Kafka version does not support disabling tiered storage"

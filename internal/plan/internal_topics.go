@@ -54,7 +54,7 @@ func checkInternal(c *Cluster, change Change) []problem.Problem {
 	}
 
 	loss, _ := c.Loss(name, c.Result(change))
-	keepsRecords := !loss.byTime() && !loss.bySize() && !loss.compacts
+	keepsRecords := !loss.byRetention() && !loss.compacts
 	if change.UnknownLossSetting() != "" || keepsRecords {
 		return nil
 	}
