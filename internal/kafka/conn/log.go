@@ -21,7 +21,7 @@ const levelTrace = slog.LevelDebug - 4
 // eventLog logs connections and requests. It serves as both a hook and the logger of the client library.
 type eventLog struct {
 	to      *slog.Logger
-	secrets []Secret // errors may echo credentials
+	secrets func() []Secret // errors may echo credentials
 }
 
 // write logs a message with alternating keys and values. Use a background context for events outside a Terraform call.
@@ -30,14 +30,15 @@ func (l *eventLog) write(ctx context.Context, level slog.Level, message string, 
 		return
 	}
 
+	secrets := l.secrets()
 	for i, field := range fields {
 		if took, ok := field.(time.Duration); ok {
 			field = took.Round(time.Millisecond)
 		}
-		fields[i] = redact(fmt.Sprint(field), l.secrets)
+		fields[i] = redact(fmt.Sprint(field), secrets)
 	}
 
-	l.to.Log(ctx, level, redact(message, l.secrets), fields...)
+	l.to.Log(ctx, level, redact(message, secrets), fields...)
 }
 
 // event logs the result of a request or connection attempt, unless the client itself canceled or skipped it.

@@ -26,7 +26,7 @@ func assumeRoleError(t *testing.T, response http.HandlerFunc) string {
 	t.Setenv("AWS_ENDPOINT_URL_STS", server.URL)
 
 	settings := AWS{Region: "eu-west-1", RoleARN: "arn:aws:iam::123456789012:role/topics"}
-	auth := &awsMechanism{settings: settings, timeout: time.Minute}
+	auth := &awsMechanism{settings: settings, timeout: time.Minute, sent: &sentTokens{}}
 	_, _, err := auth.Authenticate(t.Context(), "127.0.0.1:9098")
 	return fmt.Sprint(err)
 }

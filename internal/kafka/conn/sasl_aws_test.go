@@ -116,7 +116,7 @@ func TestAWSMechanism_UsesSignatureVersion4(t *testing.T) {
 	} {
 		t.Run(one.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				auth := &awsMechanism{settings: AWS{
+				auth := &awsMechanism{sent: &sentTokens{}, settings: AWS{
 					Region: one.setting, AccessKey: accessKey,
 					SecretKey: NewSecret(secret), SessionToken: NewSecret(one.token),
 				}, timeout: time.Minute}
@@ -206,7 +206,7 @@ func TestAWSMechanism_SupportsAllCredentialSources(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 			defer cancel()
 
-			auth := &awsMechanism{settings: one.settings, timeout: 10 * time.Second}
+			auth := &awsMechanism{settings: one.settings, timeout: 10 * time.Second, sent: &sentTokens{}}
 			address := "kafka.example:9098"
 			if one.settings.SharedConfigFiles != nil {
 				address = "b-1.x.c2.kafka.eu-west-1.amazonaws.com:9098" // the only source of the region
@@ -238,7 +238,9 @@ func TestAWSMechanism_OnlyBlamesTheRoleThatWasDenied(t *testing.T) {
 
 	for _, denied := range []string{first, second} {
 		stsServer(t, func(form url.Values) bool { return form.Get("RoleArn") != denied })
-		auth := &awsMechanism{settings: AWS{Region: "eu-west-1", RoleARN: second}, timeout: time.Minute}
+		auth := &awsMechanism{
+			settings: AWS{Region: "eu-west-1", RoleARN: second}, timeout: time.Minute, sent: &sentTokens{},
+		}
 
 		_, _, err := auth.Authenticate(t.Context(), "127.0.0.1:9098")
 		var token *TokenError

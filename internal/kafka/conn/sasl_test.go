@@ -167,8 +167,8 @@ func TestOAuth_AcceptsATokenWithItsScheme(t *testing.T) {
 	for _, settings := range []OAuth{
 		{TokenFile: file}, {Token: NewSecret("Bearer a.b.c")}, {Token: NewSecret("a.b.c")},
 	} {
-		config := Config{SASL: &SASL{Mechanism: OAuthBearer, OAuth: settings}}
-		mechanism, err := config.saslMechanism()
+		d := &dialer{config: Config{SASL: &SASL{Mechanism: OAuthBearer, OAuth: settings}}}
+		mechanism, err := d.config.saslMechanism(&d.sent)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -177,7 +177,7 @@ func TestOAuth_AcceptsATokenWithItsScheme(t *testing.T) {
 		if string(sent) != "n,,\x01auth=Bearer a.b.c\x01\x01" {
 			t.Errorf("%q, %v", sent, err)
 		}
-		if redact("a.b.c", config.secrets()) != hidden {
+		if redact("a.b.c", d.secrets()) != hidden {
 			t.Error("an error could repeat the token")
 		}
 	}

@@ -46,7 +46,7 @@ func (s slowSource) Retrieve(ctx context.Context) (aws.Credentials, error) {
 // fetch gets the credentials of the configured mechanism.
 func (s slowSource) fetch(t *testing.T, config Config) error {
 	t.Helper()
-	if iam, ok := must[sasl.Mechanism](t)(config.saslMechanism()).(*awsMechanism); ok {
+	if iam, ok := must[sasl.Mechanism](t)(config.saslMechanism(&sentTokens{})).(*awsMechanism); ok {
 		iam.credentials = aws.NewCredentialsCache(s)
 		_, _, err := iam.Authenticate(t.Context(), "127.0.0.1:9098")
 		return err
