@@ -7,6 +7,7 @@ package e2e_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -68,7 +69,7 @@ func TestDocs_ReadmeError(t *testing.T) {
 		"| `clicks` |")
 }
 
-// Runs the worked example of the storage limit guide on the sandbox, with each accounting.
+// Runs the worked example of the storage limit guide on the sandbox, with each accounting, and follows its advice.
 func TestDocs_WorkedExample(t *testing.T) {
 	t.Parallel()
 	w, page := onSandbox(t), docs("guides/storage-limit.md")
@@ -83,6 +84,13 @@ func TestDocs_WorkedExample(t *testing.T) {
 				t.Errorf("%s, %s: the guide says %s instead of %s", row[0], accounting, row[column], computed[row[0]])
 			}
 		}
+
+		limit := regexp.MustCompile("To end it, add `(.*?)`").FindStringSubmatch(page)[1]
+		w.WriteFiles(map[string]string{"main.tf": strings.Replace(example, "691200000", "691200000, "+limit, 1)})
+		numbers, _ := w.Outputs()["numbers"].(map[string]any)
+		report := readReport(fmt.Sprint(numbers["report"]))
+		report.Contains(t, "**Fits")
+		report.Omits(t, "Warning", "delete", "Delete")
 	}
 }
 
