@@ -35,7 +35,10 @@ func code(text string) string {
 	for _, run := range backticks.FindAllString(text, -1) {
 		fence = max(fence, run+"`")
 	}
-	if fence != "`" {
+
+	// Markdown removes one space from each end, if both have one and the text is not blank (CommonMark 0.31, 6.1).
+	losesSpaces := strings.HasPrefix(text, " ") && strings.HasSuffix(text, " ") && strings.Trim(text, " ") != ""
+	if fence != "`" || losesSpaces {
 		text = " " + text + " "
 	}
 	return fence + text + fence
@@ -44,10 +47,38 @@ func code(text string) string {
 // cellCode is like code, but narrow enough for a table.
 func cellCode(text string) string {
 	var lines []string
-	for line := range slices.Chunk([]rune(text), cellColumns) {
-		lines = append(lines, code(string(line)))
+	for rest := []rune(lineBreak.ReplaceAllString(text, " ")); len(rest) > 0; {
+		end := cellBreakPoint(rest)
+		lines, rest = append(lines, code(string(rest[:end]))), rest[end:]
 	}
 	return strings.Join(lines, "<br>")
+}
+
+// cellBreakPoint returns the length of a cell's next line. The line keeps the space at which it ends, because that may
+// be part of a name. Only a word that is too long for a line is split, after punctuation if possible.
+func cellBreakPoint(text []rune) int {
+	if len(text) <= cellColumns {
+		return len(text)
+	}
+
+	line := text[:cellColumns]
+	if end := afterLast(line, " "); end > 0 {
+		return end
+	}
+	if text[cellColumns] == ' ' { // one word fills the line
+		return cellColumns
+	}
+	return cmp.Or(afterLast(line, ".-_,/"), cellColumns)
+}
+
+// afterLast returns the position after the last of some characters, or 0 if the line has none.
+func afterLast(line []rune, characters string) int {
+	for i, character := range slices.Backward(line) {
+		if strings.ContainsRune(characters, character) {
+			return i + 1
+		}
+	}
+	return 0
 }
 
 // block returns an indented code block, which no text can end early.
