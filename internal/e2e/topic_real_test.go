@@ -220,3 +220,19 @@ func TestRealTopic_ReassignmentUnderTraffic(t *testing.T) {
 	}
 	w.ExpectError(with(4), titleReplicas)
 }
+
+// The topic keeps its single replica while its resource omits replication_factor.
+func TestRealTopic_MoreReplicasMeetMinInSyncReplicas(t *testing.T) {
+	testenv.SkipShort(t)
+	const minimum, advice = `config = { "min.insync.replicas" = 2 }` + "\n", "replication_factor = 3"
+	c := freshReal(t, realRelayed)
+	w := tftest.WithProvider(t, protected(c))
+	w.ApplyConfig(topic("t", 1, `config = { "min.insync.replicas" = 1 }`+"\nreplication_factor = 1"))
+	c.Produce(t, "t", filledRecords, 100)
+
+	w.ExpectPlan(topic("t", 1, minimum), "Warning: min.insync.replicas exceeds", "Set "+advice+", or")
+
+	w.ApplyConfig(topic("t", 1, minimum+advice)).Omits(t, "Warning")
+	w.Plan(tftest.NoChanges).Omits(t, "Warning")
+	c.expectAllRecords()
+}

@@ -4,6 +4,10 @@
 package plan
 
 import (
+	"cmp"
+	"fmt"
+	"slices"
+
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/problem"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/topicconfig"
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
@@ -101,10 +105,25 @@ func checkMinInSyncReplicas(c *Cluster, change Change) []problem.Problem {
 		return nil
 	}
 
+	// With one replica more than the minimum, producers can continue while a broker restarts.
+	fix := fmt.Sprintf("Set %s to at most %d", key, replicas)
+	if most := c.mostReplicas(change); most >= minimum {
+		fix = fmt.Sprintf("Set replication_factor = %d, or set %s to at most %d", min(minimum+1, most), key, replicas)
+	}
+
 	return []problem.Problem{problem.Warnf(key, "min.insync.replicas exceeds the replication factor",
-		"Topic %q requires more in-sync replicas than it has replicas. Set %s to at most %d. Otherwise Kafka before "+
-			"3.7 rejects all writes with acks=all, and later versions require only %[3]d.",
-		change.After.Name, key, replicas)}
+		"Topic %q requires more in-sync replicas than it has replicas. %s. Otherwise Kafka before 3.7 rejects all "+
+			"writes with acks=all, and later versions require only %d.", change.After.Name, fix, replicas)}
+}
+
+// mostReplicas returns the highest replication factor that the cluster and the platform allow for a topic.
+func (c *Cluster) mostReplicas(change Change) int64 {
+	if change.Before != nil && slices.Contains(c.Lacks, Reassignments) {
+		return change.Before.ReplicationFactor
+	}
+
+	storage := c.StorageOf(c.Result(change))
+	return cmp.Or(c.Platform.FixedReplicationFactor(), storage.ReplicationFactor, int64(len(c.Brokers)))
 }
 
 // checkReplicaCopy warns that producers fail while new replicas catch up. Kafka caps min.insync.replicas at the number

@@ -255,6 +255,37 @@ func TestCheck_InSyncReplicas(t *testing.T) {
 	}
 }
 
+func TestCheck_InSyncReplicasAsksForMoreReplicasFirst(t *testing.T) {
+	t.Parallel()
+	const onlyLower = "Set min.insync.replicas to at most 1."
+	for name, test := range map[string]struct {
+		platform     platform.Platform
+		brokers      int
+		cannotChange bool // the topic exists, and Kafka cannot reassign it
+		want         string
+	}{
+		"five brokers":       {platform.Kafka, 5, false, "Set replication_factor = 3, or"},
+		"two brokers":        {platform.Kafka, 2, false, "Set replication_factor = 2, or"},
+		"one broker":         {platform.Kafka, 1, false, onlyLower},
+		"Kafka 2.3":          {platform.Kafka, 3, true, onlyLower},
+		"a fixed factor":     {platform.EventStreams, 2, false, "Set replication_factor = 3, or"},
+		"replicated storage": {platform.ApsaraMQ, 3, false, onlyLower},
+	} {
+		c := cluster(map[string]topicconfig.Settings{"t": nil})
+		c.Platform, c.Brokers = test.platform, make([]placement.Broker, test.brokers)
+
+		var before *plan.TopicSpec
+		if test.cannotChange {
+			before, c.Lacks = new(topicConfig("t", 3, 1, nil)), []plan.Feature{plan.Reassignments}
+		}
+
+		got := fmt.Sprint(c.Check(c.Diff(before, topicConfig("t", 3, 1, settingsOf("min.insync.replicas=2")))))
+		if !strings.Contains(got, test.want) {
+			t.Errorf("%s: %s", name, got)
+		}
+	}
+}
+
 // The topic has two replicas, and inherits a min.insync.replicas of 3.
 func TestCheck_WarnsIfWritesFailDuringACopy(t *testing.T) {
 	t.Parallel()
