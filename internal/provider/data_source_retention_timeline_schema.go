@@ -79,8 +79,9 @@ func timelineOutputAttributes() map[string]schema.Attribute {
 	}
 
 	return map[string]schema.Attribute{
-		"summary": text("How long records are kept at a steady rate, at least and at most, and why, and how to " +
-			"delete them sooner. Durations are rounded down."),
+		"summary": text("How long records are kept at a steady rate, at least and at most, and why. If a " +
+			"segment stays active for at least the retention time, it may suggest a lower `segment.ms`. " +
+			"Durations are rounded down."),
 		"first_message_gone": schema.SingleNestedAttribute{
 			Computed:            true,
 			MarkdownDescription: "When the first record can no longer be read. Null if it is never deleted.",

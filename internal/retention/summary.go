@@ -10,7 +10,7 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// Summary explains how long records are kept at least and at most, and why, and how to delete them sooner.
+// Summary explains how long records are kept at least and at most, and why. It may suggest a lower segment.ms.
 func Summary(s Scenario) string {
 	e := newEngine(s, true).atWorst()
 	l := e.lifecycleOf(0)
