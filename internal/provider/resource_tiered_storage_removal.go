@@ -44,7 +44,7 @@ type protectedRemovals struct {
 	unknown map[string]string
 }
 
-// add registers a topic whose remote records the plan deletes.
+// add registers a topic whose remote records the plan deletes, or that it may tier again.
 func (r *protectedRemovals) add(topic string) []problem.Problem {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -86,9 +86,13 @@ func (p *tieredStoragePlanner) tellDelete(ctx context.Context, key, topic string
 func (p *tieredStoragePlanner) planRemoval(ctx context.Context) {
 	s, c, name := p.session, p.cluster, p.state.topic()
 	p.result.Name, p.result.IsDeferred = name, c == nil
-	if p.config != nil && p.config.Topic.IsUnknown() {
-		p.report(warnUnknownName("topic",
-			fmt.Sprintf("disable the tiered storage of topic %q, which deletes its remote data", name)))
+
+	// If the unknown topic turns out to be the same, one apply disables its tiering and enables it again. No snapshot
+	// shows the deletion flag in between.
+	mayTierAgain := p.config != nil && p.config.Topic.IsUnknown()
+	if mayTierAgain {
+		p.report(warnUnknownName("topic", fmt.Sprintf("disable the tiered storage of topic %q, which deletes its "+
+			"remote data and puts its local records at risk", name)))
 	}
 
 	if p.config != nil && s.planned.of(name).isDeleted {
@@ -114,14 +118,11 @@ func (p *tieredStoragePlanner) planRemoval(ctx context.Context) {
 
 	shown, measured := s.loss.checkTieredStorage(ctx, c, name, c.With(live, tiers.Settings))
 	p.result.isValid, p.result.measured = true, measured
-	if len(shown) == 0 {
-		return
-	}
 
-	if isProtected {
+	if isProtected && (len(shown) > 0 || mayTierAgain) {
 		shown = append(shown, s.removals.add(name)...)
 	}
-	if p.report(shown) {
+	if len(shown) > 0 && p.report(shown) {
 		p.noteShownLoss(ctx, name)
 	}
 }
