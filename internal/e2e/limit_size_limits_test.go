@@ -69,3 +69,40 @@ func TestSizeLimit_StrictVerdictOnTwoResourcesIsTheSameInBothOrders(t *testing.T
 		}
 	}
 }
+
+// The guide's first step to end tiering removes the size limit. If that does not fit, no advice may bring a limit back.
+func TestSizeLimit_IsNotSuggestedWhileCopyingIsDisabled(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	const limit, day = "26843545600", 86_400_000 // 25 GiB
+
+	for name, test := range map[string]struct {
+		retentionMs   int64
+		quota, advice string
+	}{
+		"the disks":      {60 * day, "", "Undo that"},
+		"the worst case": {8 * day, "", "choose a shorter retention."},
+		"a budget":       {-1, "capacity_bytes = 3298534883328", "Keep or resume copying"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			retention := fmt.Sprint(test.retentionMs)
+			logs := func(settings string) string {
+				return topic("logs", 12, "config = { "+tieredOn+`, "retention.ms" = `+retention+", "+settings+" }")
+			}
+
+			fake := sandboxCluster(t)
+			alter(t, fake, "logs", map[string]string{
+				enableKey: "true", "retention.ms": retention, "retention.bytes": limit,
+			})
+			w := limitedWorkspace(t, fake, "kafka", test.quota)
+
+			w.Write(logs(`"remote.log.copy.disable" = true, "retention.bytes" = -1`))
+			got, _ := w.SavePlan()
+			got.Contains(t, test.advice)
+			got.Omits(t, `set "retention.bytes"`, "size limit (retention.bytes)", "Keep today's size limit")
+
+			w.ApplyConfig(logs(`"retention.bytes" = -1, "local.retention.bytes" = `+limit)).Omits(t, "be deleted")
+		})
+	}
+}

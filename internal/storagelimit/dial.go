@@ -127,6 +127,7 @@ func (l *Ledger) positionOn(d dial, b *booking) (position, bool) {
 		p.most, ok = c.Platform.Suggestion(c.StorageOf(state), p.key, retention.HorizonMs)
 	case sizeDial:
 		p.key, p.most, ok = c.SuggestedRetention(state, func(string, int64) bool { return true })
+		ok = ok && !b.stopsCopying()
 	case partitionDial:
 		// Without a size limit, fewer partitions only save parts of segments, unless the service waits for full ones.
 		saves := bounds.HasSizeLimit() || bounds.Cleanup.KeepsActiveSegment || b.reserved > 0
@@ -244,4 +245,11 @@ func (b *booking) argumentFor(key string) string {
 		return ""
 	}
 	return strings.ReplaceAll(key, ".", "_")
+}
+
+// stopsCopying reports whether a tiered topic has copying disabled after the plan. No remedy sets a size limit on
+// it, because Kafka could delete records within that limit (see checkStoppedCopying in package plan).
+func (b *booking) stopsCopying() bool {
+	planned := b.finalState().Settings
+	return b.topic.state.Settings.IsTiered() && planned.IsTiered() && planned.IsTrue(topicconfig.RemoteLogCopyDisable)
 }
