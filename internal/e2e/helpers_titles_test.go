@@ -59,6 +59,7 @@ const (
 	titleEnvironment    = "Provider setting is invalid"
 
 	titleConsent            = "Disabling tiered storage deletes remote data"
+	titleCannotUndo         = "Disabling tiered storage cannot be safely undone"
 	titleNotAllowed         = "Data loss is not allowed"
 	titleDeletes            = "Records will be deleted"
 	titleMayDelete          = "Records may be deleted"

@@ -194,6 +194,11 @@ var ruleCases = []struct {
 		{"3.8", "tiered -> remote.log.delete.on.disable=true consent", "tiered -> tiered"},
 		{"3.9 zk", "tiered -> flush.ms=5", "tiered -> tiered"},
 	}},
+	{"Disabling tiered storage cannot be safely undone", []boundary{
+		{"", "tiered -> consent", "tiered -> tiered consent"},
+		{"3.9", "tiered -> consent", "stopped -> consent"},
+		{"4.4", "tiered -> remote.log.copy.disable=true consent", "flush.ms=5 -> consent"},
+	}},
 	{"Tiered storage frees no local disk", []boundary{
 		{"", "tiered", "stopped"},
 		{"", "tiered", "tiered local.retention.ms=-2"},

@@ -140,7 +140,7 @@ func TestCheck_AmazonsRulesOnlyConcernItsTieredTopics(t *testing.T) {
 
 		{"local retention outlasts a disabling", "msk 3.8", "msk" + disabling, "still applies"},
 		{"it ends with KIP-950, which Amazon has not confirmed", "msk 3.9", "msk" + disabling, ""},
-		{"it ends on Kafka", "", "tiered" + disabling, ""},
+		{"it ends on Kafka", "", "tiered" + disabling, "safely undone"},
 		{"it is unknown", "msk 3.8", "msk" + disabling + "unknown=local.retention.ms", ""},
 		{"the topic stays tiered", "msk 3.8", "msk -> msk" + localDay, ""},
 		{"the topic was never tiered", "msk 3.8", "->" + localDay, ""},
