@@ -70,8 +70,8 @@ func (v volume) plus(other volume) volume {
 // measure returns how much the topic stores and how much it loses. offsets is indexed by partition, and is empty if
 // unknown.
 func (l Loss) measure(stored measurement.Stored, offsets []measurement.Offsets) (total, lost volume) {
-	// An apply can tier an empty topic without consent, so only the offsets count as evidence that it is empty. A size
-	// can be outdated, or come from a follower that has not caught up.
+	// A tiered storage resource needs no consent for an empty topic, so only the offsets count as evidence that it is
+	// empty. A size can be outdated, or come from a follower that has not caught up.
 	if l.tiersAgain && stored.ReplicaBytes == 0 {
 		stored = measurement.Stored{}
 	}

@@ -49,8 +49,8 @@ type Phase struct {
 	hasRefreshed       atomic.Bool
 }
 
-// Applies can be wrong in both directions. Use it only to avoid repeating a message of the plan, to postpone a check
-// that the write repeats, or to let a change pass that is known to be harmless.
+// Applies can be wrong in both directions. Use it only to avoid repeating a message of the plan, or to postpone a check
+// that the write repeats.
 func (p *Phase) Applies() bool { return p.allowsDeferral && !p.hasRefreshed.Load() }
 
 // IsPlanning is only true in a plan, but not in one with -refresh=false.
