@@ -253,6 +253,11 @@ func adviseNoLocalSavings(c *check) *advice {
 		return nil
 	}
 
+	// Kafka does not copy the segments from before a disabling again, so a local retention would delete their records.
+	if !c.Before.IsTiered() && c.Before.IsTrue(RemoteLogDeleteOnDisable) {
+		return nil
+	}
+
 	return &advice{
 		title:    "Tiered storage frees no local disk",
 		involved: keys{LocalRetentionMs, LocalRetentionBytes, RemoteStorageEnable, RemoteLogCopyDisable},

@@ -203,6 +203,7 @@ var ruleCases = []struct {
 		{"", "tiered", "stopped"},
 		{"", "tiered", "tiered local.retention.ms=-2"},
 		{"", "tiered retention.bytes=5", "tiered local.retention.bytes=1"},
+		{"", "flush.ms=5 -> tiered", "remote.log.delete.on.disable=true -> tiered"},
 	}},
 	{"Local retention ends before the next check", []boundary{
 		{"3.7", "tiered local.retention.ms=299999", "tiered local.retention.ms=300000"},
