@@ -81,7 +81,7 @@ func TestSizeLimit_IsNotSuggestedWhileCopyingIsDisabled(t *testing.T) {
 		quota, advice string
 	}{
 		"the disks":      {60 * day, "", "Undo that"},
-		"the worst case": {8 * day, "", "choose a shorter retention."},
+		"the worst case": {8 * day, "", "keep or resume copying"},
 		"a budget":       {-1, "capacity_bytes = 3298534883328", "Keep or resume copying"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -102,7 +102,33 @@ func TestSizeLimit_IsNotSuggestedWhileCopyingIsDisabled(t *testing.T) {
 			got.Contains(t, test.advice)
 			got.Omits(t, `set "retention.bytes"`, "size limit (retention.bytes)", "Keep today's size limit")
 
-			w.ApplyConfig(logs(`"retention.bytes" = -1, "local.retention.bytes" = `+limit)).Omits(t, "be deleted")
+			w.ApplyConfig(logs(`"retention.bytes" = -1, "local.retention.bytes" = `+limit)).Omits(t, "Warning")
 		})
 	}
+}
+
+// The last day of "logs" was busy, so its whole retention only fits on the brokers at the usual rate.
+func TestSizeLimit_WorstCaseAdvisesCopyingInstead(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	const (
+		advice = "keep or resume copying, with a local retention. Apply that before the topic's other changes."
+		copies = "local_retention_ms = 86400000"
+		stops  = "copy_disabled = true" + localLikeTotal
+	)
+	logs := func(days int64, tiering string) string {
+		return topic("logs", 12, fmt.Sprintf(`config = { "retention.ms" = %d }`, days*dayMs)) +
+			tiered("kafkastorage_topic.logs.name", tiering)
+	}
+
+	w := limitedWorkspace(t, sandboxCluster(t), "kafka")
+	w.ApplyConfig(logs(7, copies))
+
+	w.ExpectPlan(logs(7, stops), advice).Omits(t, "choose a shorter retention")
+	w.Converge(logs(7, copies))
+
+	w.ApplyConfig(logs(7, stops))
+	w.ExpectPlan(logs(8, stops), advice)
+	w.ApplyConfig(logs(7, copies)).Omits(t, "Warning")
+	w.ApplyConfig(logs(8, copies)).Omits(t, "Warning")
 }
