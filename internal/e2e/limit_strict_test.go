@@ -300,3 +300,18 @@ func attributesOf(t *testing.T, value *tfprotov6.DynamicValue, schema *tfprotov6
 	}
 	return attributes
 }
+
+// The guide's first step to end tiering removes the size limit, and an empty topic has no rate to measure.
+func TestStrict_OnlyAsksForARateWhileCopyingIsDisabled(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	const stopped = "config = { " + tieredOn + `, "remote.log.copy.disable" = true, "retention.bytes" = -1,
+  "local.retention.ms" = -2, "local.retention.bytes" = -2 }`
+
+	w := limitedWorkspace(t, sandboxCluster(t), "kafka", `enforcement = "strict"`)
+	w.ApplyConfig(configured(tieredOn + `, "retention.bytes" = 10737418240, "local.retention.bytes" = 1073741824`))
+
+	w.ExpectError(topic("t", 1, stopped), "Topic has neither a rate nor a size limit",
+		"Set its throughput_bytes_per_second.")
+	w.ApplyConfig(topic("t", 1, stopped+"\nthroughput_bytes_per_second = 1024")).Omits(t, "Warning")
+}

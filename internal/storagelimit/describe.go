@@ -136,7 +136,7 @@ func (c *constraint) format(amount int64) string {
 // whatToDeclare names the settings that make a topic's size known.
 func whatToDeclare(l *Ledger, b *booking) string {
 	key, _, canLimit := l.cluster.SuggestedRetention(b.state, func(string, int64) bool { return true })
-	if !canLimit || !l.cluster.Platform.HasSizeLimits {
+	if !canLimit || !l.cluster.Platform.HasSizeLimits || b.stopsCopying() {
 		return "Set its " + topicconfig.Throughput + "."
 	}
 	return fmt.Sprintf("Set its %s, or %q in its config.", topicconfig.Throughput, key)
