@@ -113,7 +113,9 @@ func checkMinInSyncReplicas(c *Cluster, change Change) []problem.Problem {
 
 	return []problem.Problem{problem.Warnf(key, "min.insync.replicas exceeds the replication factor",
 		"Topic %q requires more in-sync replicas than it has replicas. %s. Otherwise Kafka before 3.7 rejects all "+
-			"writes with acks=all, and later versions require only %d.", change.After.Name, fix, replicas)}
+			"writes with acks=all, and later versions require only %d.\n"+
+			"To accept such writes while a broker restarts, the topic needs more replicas than min.insync.replicas.",
+		change.After.Name, fix, replicas)}
 }
 
 // mostReplicas returns the highest replication factor that the cluster and the platform allow for a topic.

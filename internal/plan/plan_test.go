@@ -257,7 +257,10 @@ func TestCheck_InSyncReplicas(t *testing.T) {
 
 func TestCheck_InSyncReplicasAsksForMoreReplicasFirst(t *testing.T) {
 	t.Parallel()
-	const onlyLower = "Set min.insync.replicas to at most 1."
+	const (
+		onlyLower = "Set min.insync.replicas to at most 1."
+		cost      = "while a broker restarts, the topic needs more replicas than min.insync.replicas"
+	)
 	for name, test := range map[string]struct {
 		platform     platform.Platform
 		brokers      int
@@ -280,7 +283,7 @@ func TestCheck_InSyncReplicasAsksForMoreReplicasFirst(t *testing.T) {
 		}
 
 		got := fmt.Sprint(c.Check(c.Diff(before, topicConfig("t", 3, 1, settingsOf("min.insync.replicas=2")))))
-		if !strings.Contains(got, test.want) {
+		if !strings.Contains(got, test.want) || !strings.Contains(got, cost) {
 			t.Errorf("%s: %s", name, got)
 		}
 	}
