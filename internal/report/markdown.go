@@ -68,7 +68,10 @@ func cellBreakPoint(text []rune) int {
 	if text[cellColumns] == ' ' { // one word fills the line
 		return cellColumns
 	}
-	return cmp.Or(afterLast(line, ".-_,/"), cellColumns)
+	if text[cellColumns] == '*' { // alone on a line, it would look like an ACL for all names
+		line = line[:cellColumns-1]
+	}
+	return cmp.Or(afterLast(line, ".-_,/"), len(line))
 }
 
 // afterLast returns the position after the last of some characters, or 0 if the line has none.

@@ -51,6 +51,8 @@ func TestMarkdown_CellBreaksAtASpaceOrElseAfterPunctuation(t *testing.T) {
 		{long + "/", "payments"},
 		{long + "paymen", "ts"},
 		{long + ".fills", " the line"},
+		{"prod.eu-west-1.payments.", "chargebacks.*"},
+		{long + "order", "s*"},
 		{" both ends "},
 	} {
 		if got := renderedLines(t, strings.Join(want, "")); !slices.Equal(got, want) {
