@@ -276,7 +276,7 @@ func TestDocs_Policy(t *testing.T) {
 	}
 
 	for _, test := range []struct{ input, configuration, denied string }{
-		{"%s", sized("a", 60), ""},
+		{"%s", sized("a", 60) + configured(tieredOn+`, "local.retention.bytes" = 1073741824`), ""},
 		{
 			`{"plan": %s}`, // the input format of HCP Terraform
 			sized("a", 120) + sized("b", 60) + topic("unbounded", 1, `config = { "retention.bytes" = -1 }`) +
@@ -284,7 +284,8 @@ func TestDocs_Policy(t *testing.T) {
 				"resource \"kafkastorage_topic\" \"unknown\" {\n  name = \"unknown\"\n" +
 				"  partitions = terraform_data.later.output\n}\n",
 			// For a, 60 GiB and the indexes of 60 segments; for b, 61 GiB and the indexes of 61 segments
-			`kafkastorage_topic.unbounded has no size limit: set retention.bytes
+			"kafkastorage_topic.unbounded has no size limit: " +
+				`set local.retention.bytes if it is tiered, or else retention.bytes
 kafkastorage_topic.unknown cannot be checked: its size is known only after apply
 this plan adds 132460314624 bytes of reserved storage, more than 107374182400
 `,

@@ -4,6 +4,8 @@ resource "kafkastorage_topic" "clicks" {
   partitions         = 12
   replication_factor = 3
 
+  # retention.bytes limits the topic until it is tiered. Omit it if the topic fits without it, because
+  # Kafka can delete a tiered topic's records too early under that limit (see the guide "Tiered storage").
   config = {
     "retention.ms"    = 2592000000 # 30 days
     "retention.bytes" = 5368709120 # 5 GiB per partition
