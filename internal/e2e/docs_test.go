@@ -155,7 +155,7 @@ func checkListBlocks(t *testing.T, text string) {
 	_, schema := schemas(t)
 	kind := listsTopics.FindStringSubmatch(text)[1]
 	page := docs("list-resources/" + strings.TrimPrefix(kind, "kafkastorage_") + ".md")
-	if strings.Contains(page, "[arguments](topic.md#schema)") {
+	if strings.Contains(page, "are those of `kafkastorage_topic`") {
 		page = docs("list-resources/topic.md")
 	}
 	for _, argument := range schema.ListResourceSchemas[kind].Block.Attributes {

@@ -275,7 +275,7 @@ func (f *follower) becomeAdministrator(configuration string) {
 	f.authenticateAs("tf", kafkatest.Password("tf"))
 }
 
-const sameStepsAsForATopic = "topic.md#keeping-a-topic-without-the-resource"
+const sameStepsAsForATopic = "without deleting it, follow [the same steps as for a topic]"
 
 func keepOwnAccess(_ *testing.T, f *follower) ending {
 	other := tftest.Access("other", "User:app", tftest.ReadTopics("revoked"))

@@ -21,8 +21,11 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
-// docs reads a file that make generate writes.
-func docs(name string) string { return readText(root + "docs/" + name) }
+var linkTarget = regexp.MustCompile(`\]\([^()\s]+\)`)
+
+// docs reads a page that make generate writes. It shortens each link to "[text]", because make registry rewrites the
+// targets. links_test.go checks those.
+func docs(name string) string { return linkTarget.ReplaceAllString(readText(root+"docs/"+name), "]") }
 
 // tableRows returns the cells of the table whose header starts with the given prefix.
 func tableRows(t *testing.T, page, header string) [][]string {
