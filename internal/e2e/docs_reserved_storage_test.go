@@ -166,7 +166,14 @@ func TestDocs_AnotherModuleCountsTheDeclaredRates(t *testing.T) {
 func TestDocs_ReservedStorageAnswersItsQuestions(t *testing.T) {
 	t.Parallel()
 	page := docs("data-sources/reserved_storage.md")
-	tftest.Result{Text: page}.Contains(t, "growth, but not its savings", "run `terraform apply -refresh-only`")
+	tftest.Result{Text: page}.Contains(t, "growth, but not its savings", "run `terraform apply -refresh-only`",
+		"Before Terraform 1.10, run a normal apply instead.")
+
+	// Earlier versions cannot apply a refresh that only changes outputs (hashicorp/terraform#35812).
+	var refresh []string
+	if !tftest.IsBelow(t, "1.10.0") {
+		refresh = []string{"-refresh-only"}
+	}
 
 	var exporting string
 	rows := tableRows(t, page, "| Question |")
@@ -214,7 +221,7 @@ resource `, days*86_400_000, gibibytes<<30) + example + exporting
 			expectAnswers(owner, "after shrinking", counted.grown)
 
 			store(20)
-			owner.Apply(tftest.Success, "-refresh-only")
+			owner.Apply(tftest.Success, refresh...)
 			expectAnswers(owner, "after the refresh", counted.shrunk)
 		})
 	}

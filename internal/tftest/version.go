@@ -16,14 +16,26 @@ import (
 // SkipBelow skips a test that needs a newer Terraform or OpenTofu than the one on PATH. CI accepts such a skip.
 func SkipBelow(t *testing.T, minimum string) {
 	t.Helper()
+	if IsBelow(t, minimum) {
+		t.Skipf("Terraform CLI version %s is below minimum version %s", currentVersion(t), minimum)
+	}
+}
+
+// IsBelow reports whether the Terraform or OpenTofu on PATH is older than a version.
+func IsBelow(t *testing.T, minimum string) bool {
+	t.Helper()
+	return currentVersion(t).LessThan(version.Must(version.NewVersion(minimum)))
+}
+
+func currentVersion(t *testing.T) *version.Version {
+	t.Helper()
 	testenv.RequireTerraform(t)
+
 	current, err := testenv.TerraformVersion()
 	if err != nil {
 		t.Fatalf("terraform version: %v", err)
 	}
-	if current.LessThan(version.Must(version.NewVersion(minimum))) {
-		t.Skipf("Terraform CLI version %s is below minimum version %s", current, minimum)
-	}
+	return current
 }
 
 // Newest returns the path of the newest Terraform, or "" unless .ci/test provides it.
