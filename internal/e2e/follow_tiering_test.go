@@ -36,7 +36,7 @@ func tieringInstructions() []instruction {
 		{name: "stop copying in the tiered storage resource", title: titleConsent, follow: stopCopyingInResource},
 		{name: "import a topic whose old type cannot be moved", title: titleExists, follow: importAfterRemovedBlock},
 		{name: "end tiering in the tiered storage resource", follow: endTieringInResource},
-		{name: "move tiered storage to another alias", follow: moveTieringToAnotherAlias},
+		{name: "move tiered storage to another alias", title: titleCannotUndo, follow: moveTieringToAnotherAlias},
 		{name: "leave a tiered topic uncompacted", title: titleCompacted, follow: leaveUncompacted},
 		{name: "leave a compacted topic untiered", title: titleCompacted, follow: leaveUntiered},
 	}
@@ -207,6 +207,7 @@ func moveTieringToAnotherAlias(_ *testing.T, f *follower) ending {
 	elsewhere := strings.Replace(
 		tiered(`"t"`, "provider = kafkastorage.other\n"+tieredForAnHour+allowRemoteDeletion), `"t" {`, `"u" {`, 1)
 
+	f.provoke(elsewhere, "another address, add a moved block")
 	f.readManual(tieredPage, "another provider alias without `moved`")
 	f.ApplyConfig(elsewhere + movedBlock(tieredT, tieredKind+".u"))
 	f.expectTieredForAnHour("t")

@@ -57,7 +57,7 @@ func TestDisabling_OnlyARefactoringThatDisablesWarns(t *testing.T) {
 
 	elsewhere := configured("") + strings.Replace(
 		tiered(reference, "provider = kafkastorage.other"+allowRemoteDeletion), `"t" {`, `"u" {`, 1)
-	w.ExpectPlan(elsewhere, "Warning: "+titleCannotUndo, "another provider or alias")
+	w.ExpectPlan(elsewhere, "Warning: "+titleCannotUndo, "add a moved block")
 
 	w.ApplyConfig(elsewhere+movedBlock(tieredT, tieredKind+".u")).Omits(t, "Warning")
 	expectOverrides(t, fake, "t", map[string]string{enableKey: "true"})
