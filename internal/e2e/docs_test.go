@@ -285,7 +285,7 @@ func TestDocs_Policy(t *testing.T) {
 				"  partitions = terraform_data.later.output\n}\n",
 			// For a, 60 GiB and the indexes of 60 segments; for b, 61 GiB and the indexes of 61 segments
 			"kafkastorage_topic.unbounded has no size limit: " +
-				`set local.retention.bytes if it is tiered, or else retention.bytes
+				`set local.retention.bytes if it is tiered, or retention.bytes if it is not
 kafkastorage_topic.unknown cannot be checked: its size is known only after apply
 this plan adds 132460314624 bytes of reserved storage, more than 107374182400
 `,

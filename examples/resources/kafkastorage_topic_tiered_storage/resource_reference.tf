@@ -4,7 +4,7 @@ resource "kafkastorage_topic" "clicks" {
   partitions         = 12
   replication_factor = 3
 
-  # retention.bytes limits the topic until it is tiered. Omit it if the topic fits without it, because
+  # retention.bytes limits the topic until it is tiered. Set it to -1 after the first apply, because
   # Kafka can delete a tiered topic's records too early under that limit (see the guide "Tiered storage").
   config = {
     "retention.ms"    = 2592000000 # 30 days
