@@ -91,7 +91,14 @@ func passTerraformTest(t *testing.T, w *tftest.Workspace, providerInTestFile str
 
 	got := w.MustRun(tftest.Success, "test", "-no-color")
 	got.Contains(t, "3 passed, 0 failed")
-	if n := got.Count(titleOneByOne); n > 1 || got.Count("Warning:") > n+got.Count(titleKeyOrdering) {
+
+	// The teardown disables tiered storage, and the provider cannot tell that the topic is deleted next.
+	_, afterLastRun, _ := strings.Cut(got.Text, `run "change"... pass`)
+	teardown := tftest.Result{Text: afterLastRun}
+	teardown.Contains(t, titleCannotUndo)
+
+	expected := got.Count(titleKeyOrdering) + teardown.Count(titleCannotUndo)
+	if n := got.Count(titleOneByOne); n > 1 || got.Count("Warning:") > n+expected {
 		t.Errorf("unexpected warnings:\n%s", got.Text)
 	}
 
