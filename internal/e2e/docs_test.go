@@ -159,7 +159,8 @@ func checkListBlocks(t *testing.T, text string) {
 		page = docs("list-resources/topic.md")
 	}
 	for _, argument := range schema.ListResourceSchemas[kind].Block.Attributes {
-		if !strings.Contains(page, "- `"+argument.Name+"` (") || !strings.Contains(page, argument.Description) {
+		description := withoutLinkTargets(argument.Description)
+		if !strings.Contains(page, "- `"+argument.Name+"` (") || !strings.Contains(page, description) {
 			t.Errorf("the page of %s lacks %s: %s", kind, argument.Name, argument.Description)
 		}
 	}

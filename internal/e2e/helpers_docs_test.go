@@ -21,11 +21,14 @@ import (
 	"github.com/kafkastorage/terraform-provider-kafkastorage/internal/units"
 )
 
+// docs reads a page that make generate writes. It drops the targets of links, because make registry rewrites them.
+// links_test.go checks those.
+func docs(name string) string { return withoutLinkTargets(readText(root + "docs/" + name)) }
+
 var linkTarget = regexp.MustCompile(`\]\([^()\s]+\)`)
 
-// docs reads a page that make generate writes. It shortens each link to "[text]", because make registry rewrites the
-// targets. links_test.go checks those.
-func docs(name string) string { return linkTarget.ReplaceAllString(readText(root+"docs/"+name), "]") }
+// withoutLinkTargets shortens each link to "[text]".
+func withoutLinkTargets(markdown string) string { return linkTarget.ReplaceAllString(markdown, "]") }
 
 // tableRows returns the cells of the table whose header starts with the given prefix.
 func tableRows(t *testing.T, page, header string) [][]string {
