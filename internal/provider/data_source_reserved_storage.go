@@ -186,6 +186,7 @@ func (d *reservedStorageDataSource) rows(
 			result.measured = measureLoss(loss, checker.evidenceOf(ctx, result.Name, loss))
 		}
 		topics.add(ctx, c, d.session.client, result)
+		topics.addWarnings(c.Check(change))
 	}
 
 	for _, name := range released {

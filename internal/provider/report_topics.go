@@ -168,14 +168,23 @@ func (t *reportedTopic) addEdits(c *clusterInfo, result topicResult) (mayLose bo
 	return loses && !result.measured.IsChecked || change.UnknownLossSetting() != ""
 }
 
-// addLoss keeps the larger amount of a topic's two resources. A deletion includes whatever else the topic loses.
+// addLoss enters the loss of one of a topic's two resources. A deletion includes whatever else the topic loses.
+// Otherwise the row only keeps a figure that covers every cause, and each resource only measures its own.
 func (t *reportedTopic) addLoss(result topicResult, mayLose bool) {
 	switch found := result.measured.LossAmount; {
 	case result.IsDeleted:
 		t.IsDeleted, t.outcome.IsDeleted, t.Loss = true, true, cmp.Or(found, plan.LossAmount{IsPossible: true})
 	case !t.IsDeleted:
+		isUnmeasured := mayLose || result.Loss.IsPossible
+		isFromBoth := t.Loss.IsPossible && found.IsPossible
+		switch {
+		case isUnmeasured || isFromBoth || t.isLossUnchecked:
+			t.Loss.Bytes, t.Loss.Records = 0, 0
+		case found.IsPossible:
+			t.Loss.Bytes, t.Loss.Records = found.Bytes, found.Records
+		}
+
 		t.Loss.IsChecked = !t.isLossUnchecked
-		t.Loss.IsPossible = t.Loss.IsPossible || mayLose || found.IsPossible || result.Loss.IsPossible
-		t.Loss.Bytes, t.Loss.Records = max(t.Loss.Bytes, found.Bytes), max(t.Loss.Records, found.Records)
+		t.Loss.IsPossible = t.Loss.IsPossible || isUnmeasured || found.IsPossible
 	}
 }
