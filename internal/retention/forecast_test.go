@@ -271,6 +271,19 @@ func TestSummary(t *testing.T) {
 			"Kept for at most 1 d 12 h instead of 3 d, because ApsaraMQ deletes the oldest segments while its " +
 				"disk is 87 % full.",
 		},
+		// The 12 partitions share 20,000 B/s, so each takes 7 d 11 h to fill a segment.
+		{
+			apsara(t, 20_000/12, 0, 86),
+			"Kept for at most 7 d 11 h, because ApsaraMQ deletes the oldest segments while its disk is 86 % full. " +
+				"From 85 % disk usage, a record can be deleted as soon as its segment rolls, even if it has not " +
+				"expired.",
+		},
+		{
+			apsara(t, 0, 0, 86),
+			"Kept for 3 d, but forever at low throughput, because ApsaraMQ deletes full segments only, " +
+				"and this one never reaches 1 GiB. From 85 % disk usage, a record can be deleted as soon as its " +
+				"segment rolls, even if it has not expired.",
+		},
 		{
 			apsara(t, 0, 0, 0),
 			"Kept for 3 d, but forever at low throughput, because ApsaraMQ deletes full segments only, " +

@@ -66,6 +66,20 @@ func TestSummary_NoRecordIsDeletedSooner(t *testing.T) {
 	})
 }
 
+func TestSummary_SaysIfUnexpiredRecordsAreDeleted(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	forSteadyScenarios(t, func(t *testing.T, s retention.Scenario, lived ages) {
+		summary := retention.Summary(s)
+		ms, _ := s.Rules.RetentionMs.Bounded()
+
+		saysSo := strings.Contains(summary, "instead of") || strings.Contains(summary, "has not expired")
+		if lived.least < ms && !saysSo {
+			t.Fatalf("a record is deleted after %d ms, but: %s\n%+v", lived.least, summary, s)
+		}
+	})
+}
+
 // steadyScenario has rates and sizes that fill a segment in whole seconds.
 func steadyScenario(random *rand.Rand, p platform.Platform) retention.Scenario {
 	s := retention.Scenario{
