@@ -310,6 +310,20 @@ func TestRequests_OneSnapshotPerProcess(t *testing.T) {
 	}
 }
 
+// The self-managed edition of Event Streams is Apache Kafka. Three replicas of 200 GiB do not fit on its 300 GiB.
+func TestStorageLimit_SelfManagedEventStreamsNeedsNoPlatform(t *testing.T) {
+	t.Parallel()
+	fake := kafkatest.StartFake(t, kafkatest.FakeOptions{})
+	fake.SetDisks(kafkatest.FakeDisks{TotalBytes: 100 << 30})
+	large := topic("t", 1, "replication_factor = 3\n"+keepsBytes(200<<30))
+	w := tftest.WithProvider(t, eventStreams(fake, 300<<30, ""))
+
+	w.ExpectPlan(large, "is for the hosted service", "If this cluster is self-managed", "remove that argument")
+
+	w.Header = providerBlock(fake.Bootstrap(), fmt.Sprintf("storage_quota { capacity_bytes = %d }", int64(300<<30)))
+	w.ExpectError(large, titleLimit)
+}
+
 // A configuration that lets disks fill up below the limit gets one warning, at the first growth.
 func TestStorageLimit_WarnsAboutIneffectiveLimit(t *testing.T) {
 	t.Parallel()
