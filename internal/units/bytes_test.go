@@ -38,6 +38,9 @@ func TestParseBytes_ErrorsSuggestFix(t *testing.T) {
 		"8EiB": "9223372036854775807", "9223372036854775808": "9223372036854775807", "1e3": "unknown unit",
 		"1.2.3": "decimal number", "1.GiB": "decimal number", ".5GiB": "decimal number", "10 parsecs": "unknown unit",
 		strings.Repeat("9", 100): "too many digits",
+
+		"2kB": "(1 KB is 1000)", "2M": "(1 MB is 1000000)", "2 gb": "(1 GB is 1000000000)",
+		"2TB": "(1 TB is 1000000000000)", "2PB": "(1 PB is 1000000000000000)", "2EB": "(1 EB is 1000000000000000000)",
 	} {
 		got, err := units.ParseBytes(text)
 		if err == nil {
