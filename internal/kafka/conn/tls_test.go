@@ -198,6 +198,23 @@ func TestTLS_ReadsContentAndFiles(t *testing.T) {
 	}
 }
 
+func TestTLS_CallsAnEmptyFileEmpty(t *testing.T) {
+	private := must[*ecdsa.PrivateKey](t)(ecdsa.GenerateKey(elliptic.P256(), rand.Reader))
+	root := selfSigned(t, private)
+	key := block("PRIVATE KEY", must[[]byte](t)(x509.MarshalPKCS8PrivateKey(private)))
+
+	for name, content := range map[string]string{"nothing": "", "a line break": "\r\n", "a byte order mark": "\ufeff"} {
+		file := filepath.Join(t.TempDir(), "empty.pem")
+		if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		expectError(t, name, TLS{CA: file}, "ca_pem names an empty file")
+		expectError(t, name, TLS{Certificate: file, Key: NewSecret(key)}, "certificate_pem names an empty file")
+		expectError(t, name, TLS{Certificate: root, Key: NewSecret(file)}, "private_key_pem names an empty file")
+	}
+}
+
 // Files, heredocs and environment variables each mangle PEM differently.
 func TestTLS_RepairsMangledPEM(t *testing.T) {
 	root := must[*rsa.PrivateKey](t)(rsa.GenerateKey(rand.Reader, 2048))
