@@ -46,6 +46,20 @@ func TestReport_OnlyHasAFigureThatCoversEveryCause(t *testing.T) {
 	})
 }
 
+// Terraform plans a replacement twice. The topic has 6 GiB that are only in the remote tier.
+func TestReport_KeepsTheFigureOfAReplacedTieredResource(t *testing.T) {
+	testenv.SkipShort(t)
+	t.Parallel()
+	w := tftest.WithProvider(t, plainKafka(tieredCluster(t)))
+	w.ApplyConfig(tiered(`"t"`, tieringInResource))
+	file := reportTo(w)
+
+	w.Write(tiered(`"t"`, "enabled = false"+allowRemoteDeletion))
+	w.Plan(tftest.Changes, "-replace="+tieredT)
+
+	file.take().Contains(t, "**deletes up to 6.0 GiB of records**")
+}
+
 // The size limit falls back to a default that the principal may not read.
 func TestReport_HasNoFigureWithoutTheDefaults(t *testing.T) {
 	testenv.SkipShort(t)

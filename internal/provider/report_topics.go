@@ -48,6 +48,10 @@ type reportedTopics struct {
 type reportedTopic struct {
 	report.Topic
 	isMissing, isLossUnchecked bool
+	// isLossUnmeasured is set if a change may delete records that no plan call has counted.
+	isLossUnmeasured bool
+	// losesByOwn and losesByTiers show which of the resources have found records that they delete.
+	losesByOwn, losesByTiers bool
 
 	// own is the topic after a valid change of its own resource, and tiers is that of the other one.
 	own     *plan.State
@@ -175,16 +179,15 @@ func (t *reportedTopic) addLoss(result topicResult, mayLose bool) {
 	case result.IsDeleted:
 		t.IsDeleted, t.outcome.IsDeleted, t.Loss = true, true, cmp.Or(found, plan.LossAmount{IsPossible: true})
 	case !t.IsDeleted:
-		isUnmeasured := mayLose || result.Loss.IsPossible
-		isFromBoth := t.Loss.IsPossible && found.IsPossible
-		switch {
-		case isUnmeasured || isFromBoth || t.isLossUnchecked:
-			t.Loss.Bytes, t.Loss.Records = 0, 0
-		case found.IsPossible:
-			t.Loss.Bytes, t.Loss.Records = found.Bytes, found.Records
-		}
+		t.isLossUnmeasured = t.isLossUnmeasured || mayLose || result.Loss.IsPossible
+		t.losesByOwn = t.losesByOwn || found.IsPossible && result.tiers == nil
+		t.losesByTiers = t.losesByTiers || found.IsPossible && result.tiers != nil
 
 		t.Loss.IsChecked = !t.isLossUnchecked
-		t.Loss.IsPossible = t.Loss.IsPossible || isUnmeasured || found.IsPossible
+		t.Loss.IsPossible = t.Loss.IsPossible || t.isLossUnmeasured || found.IsPossible
+		t.Loss.Bytes, t.Loss.Records = max(t.Loss.Bytes, found.Bytes), max(t.Loss.Records, found.Records)
+		if t.isLossUnchecked || t.isLossUnmeasured || t.losesByOwn && t.losesByTiers {
+			t.Loss.Bytes, t.Loss.Records = 0, 0
+		}
 	}
 }
