@@ -25,8 +25,8 @@ import (
 //	WRITE_RELEASE=COMMIT go test ./internal/e2e -run 'TestReleases|TestContract'
 //
 // A release that changes none of these files needs no folder: that of 6eb52f1 also stands for 75e2771, and that of
-// bb0aad2 for c30a644, ce18e65, 432f1c3, d42a318, 2919a1c, fc640bd, 42bf891, f922119, da53b9a, f1013e9 and fd82bb6.
-// Never change the folder of a released version, except with `make namespace`.
+// bb0aad2 for c30a644, ce18e65, 432f1c3, d42a318, 2919a1c, fc640bd, 42bf891, f922119, da53b9a, f1013e9, fd82bb6 and
+// cb8d018. Never change the folder of a released version, except with `make namespace`.
 func TestReleases_UpgradePlansNoChange(t *testing.T) {
 	t.Parallel()
 	for _, folder := range glob("internal/e2e/testdata/releases/*") {
