@@ -214,6 +214,38 @@ func TestMarkdown_ShowsTheFullMessageOfACauseOnce(t *testing.T) {
 	}
 }
 
+// The other messages push the two warnings about topic "b" into the fold, and then out of the report.
+func TestMarkdown_ShowsBothLossesOfATopicOrNeither(t *testing.T) {
+	t.Parallel()
+	loss := func(title, topic string) problem.Problem {
+		return problem.Warnf("", title, "%s", strings.Repeat("x", 400)).About(problem.DeletesRecords, topic)
+	}
+	p := report.Plan{
+		Topics:   []report.Topic{{Name: "b"}, {Name: "c"}},
+		Problems: []problem.Problem{loss("Other topic", "c"), loss("Second loss", "b"), loss("First loss", "b")},
+	}
+
+	var got string
+	for errors := range 20 {
+		got = p.Markdown()
+		unfolded, _, _ := strings.Cut(got, "<details>")
+		for _, part := range []string{unfolded, got} {
+			if strings.Contains(part, "First loss") != strings.Contains(part, "Second loss") {
+				t.Errorf("after %d errors, only one loss is shown:\n%s", errors, part)
+			}
+		}
+		if errors == 0 && !strings.Contains(got, "(and 1 more like this)") {
+			t.Errorf("the other topic is not counted:\n%s", got)
+		}
+
+		p.Problems = append(p.Problems, problem.Errorf("", fmt.Sprint(errors), "%s", strings.Repeat("x", 400)))
+	}
+
+	if strings.Contains(got, "First loss") {
+		t.Errorf("the report has room for all messages:\n%s", got)
+	}
+}
+
 func TestMarkdown_CommandCanBePasted(t *testing.T) {
 	t.Parallel()
 	command := "  kafka-acls.sh --add --allow-principal User:terraform" + strings.Repeat(" --operation Describe", 6)
