@@ -37,6 +37,14 @@ func TestReport_ShowsNoSettingWithTwoEqualValues(t *testing.T) {
 	})
 }
 
+func TestReport_APurgeDoesNotReadAsAnIncrease(t *testing.T) {
+	t.Parallel()
+	expectReports(t, keptFor("orders", 7, "", ""), "", []reportCase{{
+		name: "10 milliseconds", planned: topic("orders", 12, `config = { "retention.ms" = 10 }`),
+		want: []string{"`retention.ms` 7 days → 10 milliseconds"},
+	}})
+}
+
 func TestReport_AgreesWithTheWarnings(t *testing.T) {
 	t.Parallel()
 	const compact = `"cleanup.policy" = "compact"`

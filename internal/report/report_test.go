@@ -246,6 +246,29 @@ func TestMarkdown_ShowsBothLossesOfATopicOrNeither(t *testing.T) {
 	}
 }
 
+func TestMarkdown_SmallValuesHaveTheirUnit(t *testing.T) {
+	t.Parallel()
+	for _, test := range []struct{ key, before, after, want string }{
+		{"retention.ms", "604800000", "10", "7~days → 10~milliseconds"},
+		{"retention.ms", "1000", "999", "1~second → 999~milliseconds"},
+		{"retention.ms", "-1", "1", "no limit → 1~millisecond"},
+		{"retention.ms", "604800000", "0", "7~days → 0~milliseconds"},
+		{"retention.bytes", "1024", "1023", "1~KiB → 1,023~B"},
+		{"retention.bytes", "1073741824", "0", "1~GiB → 0~B"},
+		{"remote.copy.lag.ms", "-1", "10", "-1 → 10~milliseconds"},
+		{"flush.messages", "1000", "10", "1,000 → 10"},
+	} {
+		got := render(report.Plan{Topics: []report.Topic{{
+			Name: "a", Loss: keeps,
+			Before: topicconfig.Settings{test.key: test.before}, After: topicconfig.Settings{test.key: test.after},
+		}}})
+
+		if !strings.Contains(got, "` "+test.want+" |") {
+			t.Errorf("%s\nwant: %s", got, test.want)
+		}
+	}
+}
+
 func TestMarkdown_CommandCanBePasted(t *testing.T) {
 	t.Parallel()
 	command := "  kafka-acls.sh --add --allow-principal User:terraform" + strings.Repeat(" --operation Describe", 6)
