@@ -87,6 +87,10 @@ func TestAccess_PlanChecks(t *testing.T) {
 			after: tftest.Access("t", "User:CN=a, O=b", tftest.ReadTopics("x")),
 			want:  []string{"Warning: Name may be mistyped", `"User:CN=a,O=b"`},
 		},
+		"pasted principal": {
+			after: tftest.Access("t", "User:“ledger”", tftest.ReadTopics("x")),
+			want:  []string{"Warning: Name may be mistyped", `mean "User:ledger"`, "1 to add"},
+		},
 		"impossible topic": {after: appReads("t", "*.pii"), want: []string{"Error: ACL cannot match any topic"}},
 		"same principal":   {after: reader + appReads("u", "other")},
 		"same ACL":         {after: reader + appReads("u", "orders"), want: []string{conflict, "read topics orders"}},

@@ -50,6 +50,7 @@ func TestClientQuota_PlanChecks(t *testing.T) {
 		"fraction":     {`user = "b"`, "producer_byte_rate = 0.5", invalid, "whole number"},
 		"wrong entity": {`ip = "10.0.0.1"`, rate, invalid, "requires user or client_id"},
 		"asterisk":     {`user = "*"`, rate, mistyped, `"<default>"`},
+		"curly quotes": {`user = "“b”"`, rate, mistyped, `mean "b"`},
 		"default":      {`client_id = "default"`, rate, mistyped, `"<default>"`},
 	} {
 		t.Run(name, func(t *testing.T) {
