@@ -234,6 +234,9 @@ func TestMarkdown_ShowsBothLossesOfATopicOrNeither(t *testing.T) {
 				t.Errorf("after %d errors, only one loss is shown:\n%s", errors, part)
 			}
 		}
+		if errors <= 2 && !strings.Contains(unfolded, "First loss") {
+			t.Errorf("one of the first three messages is folded:\n%s", got)
+		}
 		if errors == 0 && !strings.Contains(got, "(and 1 more like this)") {
 			t.Errorf("the other topic is not counted:\n%s", got)
 		}
