@@ -132,9 +132,9 @@ func (c *Cluster) takenOver(change Change) []string {
 }
 
 // withConsent adds the platform's delete-on-disable flag to a change that disables the tiered storage of a tiered topic
-// with the user's consent. The cluster requires it in the same request (KIP-950; MSK Developer Guide, disabling tiered
-// storage on a topic). Kafka keeps the flag on the topic, so enabling tiered storage removes it, and the next disabling
-// needs new consent. A flag that the configuration lists is left as it is.
+// with the user's consent. A cluster that supports disabling requires it in the same request (KIP-950; MSK Developer
+// Guide, disabling tiered storage on a topic). Kafka keeps the flag on the topic, so enabling tiered storage removes
+// it, and the next disabling needs new consent. A flag that the configuration lists is left as it is.
 func (c *Cluster) withConsent(live State, change topicconfig.Alteration, wanted TopicSpec) topicconfig.Alteration {
 	_, isSwitched := change.Set[topicconfig.RemoteStorageEnable]
 	if !isSwitched || change.Set.IsTiered() == live.Settings.IsTiered() {
