@@ -37,8 +37,8 @@ func TestRealDocs_EndingTieringLosesNoRecords(t *testing.T) {
 		return setting
 	}
 
-	example := regexp.MustCompile(`"local\.retention\.bytes".*`).
-		ReplaceAllString(blockWith(page, `"orders"`), sizeLimit)
+	example := regexp.MustCompile(`.*"retention\.bytes".*\n`).ReplaceAllString(blockWith(page, `"orders"`), "")
+	example = regexp.MustCompile(`"local\.retention\.bytes".*`).ReplaceAllString(example, sizeLimit)
 	stillLimited := strings.Replace(regexp.MustCompile(`.*"local\.retention\..*\n`).ReplaceAllString(example, ""),
 		tieredOn, strings.Join([]string{
 			tieredOn, printed(`"remote.log.copy.disable" = true`),
